@@ -24,14 +24,7 @@ import Text
     #expect(doubts(script: "echo\n").isEmpty)
     #expect(doubts(script: overlay + "kubectl apply -f packages/web/web.yaml\n").isEmpty)
     #expect(doubts(script: overlay + "kubectl apply -f packages/web\n").isEmpty)
-  }
-
-  @Test(arguments: [("echo", ["a"]), ("kubectl apply -f shop-old/b.yaml", ["a", "b"])])
-  func anOldFolderCountsIfAScriptAppliesIt(script: String, names: [String]) {
-    let found = read([
-      ("shop/a.yaml", Self.map("a")), ("shop-old/b.yaml", Self.map("b")), ("deploy.sh", script),
-    ])
-    #expect(found.clusters == ["": names])
+    #expect(doubts(script: overlay + "cd packages/web; kubectl apply -f .\n").isEmpty)
   }
 
   @Test(arguments: [

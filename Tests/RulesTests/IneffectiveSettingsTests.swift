@@ -30,16 +30,6 @@ import Testing
     -- Deployment --
     spec.replicas: 2
     spec.template.spec.topologySpreadConstraints:
-    - maxSkew: 1
-      topologyKey: kubernetes.io/hostname
-      whenUnsatisfiable: DoNotSchedule
-      labelSelector: {matchLabels: {⟨app: web¦⟩}}
-    """,
-    """
-    workloads/even-spread
-    -- Deployment --
-    spec.replicas: 2
-    spec.template.spec.topologySpreadConstraints:
     - \(spread), topologyKey: kubernetes.io/hostname}
     - \(spread), topologyKey: rack}
     -- Node w-{1..2} --

@@ -55,20 +55,39 @@ extension Deployment {
       && (isPatch || !instructions.mention(TreePath.lastPart(path)))
   }
 
-  /// The paths of the plain files that nothing applies, although a script or an instruction applies an
-  /// overlay for production that has all their workloads.
-  func copiesOfProduction(among files: [SourceFile], _ roots: [Root]) -> Set<String> {
+  /// The places of the workloads in plain files that nothing applies, although a script or an instruction
+  /// applies an overlay for production that has them too.
+  func copiesOfProduction(among files: [SourceFile], _ roots: [Root]) -> Set<Location> {
     let production = roots.filter { $0.isApplied && EnvironmentRank($0.title) == .production }
     let built = Set(production.flatMap(\.keys))
     if built.isEmpty { return [] }
-    let copies = files.filter { file in
-      let workloads = Manifests.onlyObjects(in: file).filter { $0.template != nil }
-      let path = tree.path(of: file)
-      return !workloads.isEmpty
-        && workloads.allSatisfy { built.contains("\($0.kind)/\($0.namespace ?? "")/\($0.name)") }
-        && EnvironmentRank(tree.ownPart(of: file.path)) != .production
-        && !scriptedFiles.contains { $0 == path || path.isInside($0) } && !isApplied(path)
+    var named: Set<Substring> = []
+    for text in instructions.texts where text.bytes.holds(" -f") && text.bytes.holds("kubectl") {
+      // With a loop, or with `cd` and `-f .`, another line names the folder.
+      let isIndirect = ["-f .", "-f -", "-f $", "-f \"$", "-f *"].contains(where: text.bytes.holds)
+      let signs: [StaticString] = ["apply ", "create "] + (isIndirect ? ["cd ", "for "] : [])
+      for line in Instructions.commands(in: text) where signs.contains(where: line.holds) {
+        for word in line.pieces(atAnyOf: " ;\"'`\r") {
+          named.formUnion(word.pieces("/").filter { !$0.holds("*") }.suffix(1))
+        }
+      }
     }
-    return Set(copies.map(\.path))
+    var places: Set<Location> = []
+    for file in files where Manifests.mayRun(file) {
+      let path = tree.path(of: file)
+      if path.pieces("/").suffix(2).contains(where: named.contains)
+        || scriptedFiles.contains(where: path.isInside)
+        || EnvironmentRank(tree.ownPart(of: file.path)) == .production
+      {
+        continue
+      }
+      for object in Manifests.onlyObjects(in: file)
+      where object.template != nil
+        && built.contains("\(object.kind)/\(object.namespace ?? "")/\(object.name)")
+      {
+        places.insert(object.location)
+      }
+    }
+    return places
   }
 }

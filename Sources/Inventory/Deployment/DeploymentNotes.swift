@@ -179,8 +179,8 @@ public struct DeploymentNotes: Sendable {
   public internal(set) var scriptsAllowSnippets = false
   /// The names of the images that only Tilt builds and fills in, on the machines of developers.
   var imagesOfTilt: Set<String> = []
-  /// The paths of plain files with workloads that production gets from an overlay.
-  var copiesOfProduction: Set<String> = []
+  /// The places of workloads in plain files that production gets from an overlay.
+  var copiesOfProduction: Set<Location> = []
   /// What scripts change in manifests before they apply them.
   var substitutions: [SedSubstitution] = []
   /// The names of the Secrets whose values KSOPS replaces with encrypted ones.

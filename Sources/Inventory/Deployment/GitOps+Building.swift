@@ -233,7 +233,6 @@ extension GitOps {
     usesHelm: Bool = false, isGuess: Bool = false
   ) {
     var built: Set<String> = []
-    var leftOut: [String: Bool] = [:]
     let files = tree.files(below: folder)
     // Helm does not pack the folders that `.helmignore` names.
     let ignored = files.first { $0.path == folder + "/.helmignore" }.map {
@@ -251,10 +250,8 @@ extension GitOps {
       let own = TreePath.parent(path)
       if own == folder ? !takesTop : !filter.isRecursive { continue }
       let inner = own.dropFirst(folder.count).pieces("/")
-      if !takesTop, inner.first != "templates" {
-        let isLeftOut = leftOut[own] ?? isOfOneEnvironment(inner, below: folder)
-        leftOut[own] = isLeftOut
-        if isLeftOut { continue }
+      if !takesTop, inner.first != "templates", isOfOneEnvironment(inner, below: folder) {
+        continue
       }
       if !filter.takes(path.dropFirst(folder == "/" ? 1 : folder.count + 1)) { continue }
       if filter.takes("kustomization.yaml"), let top = topmost(from: own, below: folder) {
@@ -274,10 +271,19 @@ extension GitOps {
       return true
     }
     guard let index = inner.firstIndex(where: \.isCalledProduction) else { return false }
-    let path = ([folder.lastPiece("/")] + inner[...index]).joined(separator: "/")
-    return Instructions.occurs(path, in: tree.files(below: "/").map(\.file)) {
-      !GitOpsObject.mayStand(in: $0)
+    let path = [folder.lastPiece("/")] + inner[...index]
+    return endsOfArgoPaths.contains(path)
+  }
+
+  /// The last two, three and four steps of the path of each Application.
+  func findEndsOfArgoPaths() -> Set<[Substring]> {
+    var ends: Set<[Substring]> = []
+    for (_, file) in tree.files(below: "/") where GitOpsObject.mayStand(in: file) {
+      for path in GitOpsObject.read(file).flatMap(\.paths) {
+        for count in 2...4 { ends.insert(Array(path.pieces("/").suffix(count))) }
+      }
     }
+    return ends
   }
 
   private func isBaseOfSiblings(_ folder: String) -> Bool {

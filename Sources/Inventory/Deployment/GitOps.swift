@@ -81,6 +81,7 @@ final class GitOps {
 
   /// Finds the folders that scripts and instructions apply, or from which they apply a file.
   let applied: () -> Set<String>
+  lazy var endsOfArgoPaths = findEndsOfArgoPaths()
 
   init(
     _ tree: InputTree, _ found: FoundInputs, _ builder: Builder,

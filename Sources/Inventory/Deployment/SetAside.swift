@@ -254,14 +254,10 @@ enum SetAside {
       && name.dropLast("template".count).allSatisfy { "0_.-".contains($0) }
   }
 
-  /// `_deprecated`, `k8s-old` and `superseded--nginx`, but not `deprecated-api-exporter`.
+  /// `_deprecated` and `superseded--nginx`, but not `deprecated-api-exporter`.
   private static func isRetired(_ name: String) -> Bool {
-    name.hasPrefix("superseded") || isFormer(name)
-      || retired.contains(name.drop { $0 == "_" || $0 == "." })
+    name.hasPrefix("superseded") || retired.contains(name.drop { $0 == "_" || $0 == "." })
   }
-
-  /// `shop-old`, which may still run beside its successor.
-  static func isFormer(_ name: String) -> Bool { name.hasSuffix("-old") || name.hasSuffix("_old") }
 
   private static func isOfPast(_ folder: Substring) -> Bool {
     isRetired(folder.lowercased()) || ["archive", "archived", "historical"].contains(folder)

@@ -14,7 +14,7 @@ extension DeploymentNotes {
 
   /// Why the object is probably not deployed; nil if nothing says so.
   public func doubt(aboutUseOf object: Object) -> String? {
-    if copiesOfProduction.contains(object.file.path) {
+    if copiesOfProduction.contains(object.location) {
       return "production uses an overlay instead of this file"
     }
     return refused.contains { $0.doubt == Self.unusedBase && $0.overlay == object.file.path }

@@ -44,10 +44,8 @@ extension LiteralCredential {
     let word = value.utf8.prefix { isNameByte($0) || $0 == UInt8(ascii: ".") }
     let next = value.utf8.dropFirst(word.count).first
     if let next, "([".utf8.contains(next), !word.isEmpty { return false }
-    // `string!(get(…))` in Vector's language.
-    if !word.isEmpty, value.utf8.dropFirst(word.count).starts(with: "!(".utf8),
-      word.allSatisfy({ (97...122).contains($0) || $0 == UInt8(ascii: "_") })
-    {
+    // Vector's language.
+    if ["string!(", "to_string!(", "get_env_var!(", "get!("].contains(where: value.hasPrefix) {
       return false
     }
     if next == nil || next == UInt8(ascii: ")"), let text = String(word), text.contains(".") {

@@ -116,7 +116,8 @@ extension LiteralCredential {
     if lower.holds("password-placeholder") || value.hasSuffix("_PLACEHOLDER") { return true }
     // `ci-dummy`; a passphrase has more words, and a generated password has digits.
     if parts.count <= 4, !value.contains(where: \.isNumber),
-      parts.contains(where: { $0 == "placeholder" || $0 == "dummy" || $0 == "wrong" })
+      parts.contains(where: { $0 == "placeholder" || $0 == "dummy" })
+        || ["wrong-password", "wrong_password"].contains(where: lower.hasSuffix)
     {
       return true
     }

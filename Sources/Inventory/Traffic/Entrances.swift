@@ -268,6 +268,12 @@ extension TrafficFacts {
     let type = service.object.annotations["service.beta.kubernetes.io/aws-load-balancer-type"]
     return service.object.isFromCluster && service.object.spec["loadBalancerClass"].given == nil
       && !["external", "nlb-ip"].contains(type)
+      && !service.object.metadata["finalizers"].items.contains {
+        $0.text == "service.k8s.aws/resources"
+      }
+      && !service.object.node["status"]["loadBalancer"]["ingress"].items.contains {
+        $0["hostname"]?.text?.hasPrefix("internal-") == true
+      }
   }
 
   /// Since 2.2, the AWS Load Balancer Controller makes internal load balancers by default.

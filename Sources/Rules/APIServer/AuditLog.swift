@@ -18,14 +18,12 @@ extension APIServer {
       """
       Write an audit policy; one rule with level: Metadata is a start. First mount the policy and \
       a writable log directory (kubeadm: apiServer.extraVolumes), or the API server will not \
-      start. Then set --audit-policy-file, --audit-log-path, --audit-log-maxage=30, \
-      --audit-log-maxbackup=10 and --audit-log-maxsize=100.
+      start. Then set --audit-policy-file and --audit-log-path. Unless the log is limited already, \
+      set --audit-log-maxage=30, --audit-log-maxbackup=10 and --audit-log-maxsize=100 in the same \
+      place.
       """,
       .set("audit-policy-file"),
       .set("audit-log-path"),
-      .set("audit-log-maxage", to: "30"),
-      .set("audit-log-maxbackup", to: "10"),
-      .set("audit-log-maxsize", to: "100"),
       with: [
         // Without roles the file is on all nodes: since kops 1.26, fileAssets lose the role Master, and
         // before they know no ControlPlane (kops pkg/apis/kops/v1alpha2/conversion.go, issue 15264).

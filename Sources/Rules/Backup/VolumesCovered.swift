@@ -114,6 +114,10 @@ extension Backup {
         cluster.storageClass(of: $0) === storage
           && $0.node["metadata"]["annotations"]["volumeType"] == nil
       }),
+      // A volume keeps the type with which it was made.
+      !cluster.objects("PersistentVolume").contains(where: {
+        $0.spec["storageClassName"]?.text == storage.name && $0.spec["hostPath"] == nil
+      }),
       workload.template.annotations["pre.hook.backup.velero.io/command"] == nil,
       cluster.backups.plans.allSatisfy({ $0.tool == .velero }),
       !cluster.dumpJobs.contains(where: { $0.namespace == workload.namespace })

@@ -110,6 +110,13 @@ extension Network {
     guard let limit = limits.first, limits.allSatisfy({ $0.key.hasPrefix("traefik.") }) else {
       return .passes
     }
+    // `authentik-redirect` may be a redirect in the namespace `authentik`.
+    let names = (limit.value.text ?? "").pieces(",").map { $0.drop { $0 != "-" } }
+    guard names.contains(where: { $0.holds("auth") }),
+      !ingress.annotations.pairs.contains(where: { $0.key.hasSuffix("-snippet") })
+    else {
+      return .notAssessed(missing: .other("a manual review of the Ingress's other restrictions"))
+    }
     return Verdict.fails(
       "has \(limit.key.lastPiece("/")) for Traefik, which the class \(name) ignores",
       at: limit.keyLocation,

@@ -131,6 +131,10 @@ extension Nodes {
     if isOwn, usesAddress, environment.title.holds("kubelet"), !hasPlaceholder(exceptions.value),
       !servers.contains(where: { server in names.contains { covers($0, server) } })
     {
+      if environment.hasFiles {
+        return .notAssessed(
+          missing: .other("a check that NO_PROXY covers the API server's address"))
+      }
       return Verdict.fails(
         "uses the web proxy for the API server: NO_PROXY does not contain \(servers[0].host)",
         at: exceptions.location
@@ -171,6 +175,8 @@ struct StartEnvironment: Subject {
   let hostName: String?
   let variables: [Assignment]
   let callsWebhooks: Bool
+  /// Whether its unit reads further variables from files, which win.
+  var hasFiles = false
 }
 
 extension Cluster {
@@ -186,7 +192,10 @@ extension Cluster {
       return StartEnvironment(
         title: service.title, location: service.location, hostName: service.hostName,
         variables: dropIns.reduce(service.unit) { $0.applying($1) }.environment,
-        callsWebhooks: service.name == "kube-apiserver.service")
+        callsWebhooks: service.name == "kube-apiserver.service",
+        hasFiles: ([service.unit] + self.dropIns(of: service)).contains {
+          !$0.environmentFiles.isEmpty
+        })
     }
     let pods = everyComponent.compactMap { component -> StartEnvironment? in
       guard let pod = component.pod else { return nil }

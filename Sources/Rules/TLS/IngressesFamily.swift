@@ -9,7 +9,7 @@ struct JoinedIngress: ObjectSubject {
   /// The Ingresses of its class with a certificate, by host.
   let certified: [String: [Object]]
   /// The texts in the values of those Ingresses of charts that have TLS, among them their hosts.
-  let ofCharts: Set<String>
+  let ofCharts: [Set<String>]
   let isWhole: Bool
   let hasTunnel: Bool
   /// Whether its controller, or the load balancer in front of it, has TLS for all hosts.
@@ -27,7 +27,8 @@ struct JoinedIngress: ObjectSubject {
 
   /// Whether one in another folder has, which may be applied to the same cluster, or that of a chart.
   func mayBeCovered(_ host: String) -> Bool {
-    ofCharts.contains(host) || certified[host, default: []].contains { $0.name != object.name }
+    ofCharts.contains { $0.contains(host) }
+      || certified[host, default: []].contains { $0.name != object.name }
       || hasCertificate(for: host) { $0.name != object.name && $0.namespace == object.namespace }
   }
 
@@ -67,17 +68,21 @@ extension Cluster {
           $0.hasPrefix("cloudflared") || $0.hasPrefix("cloudflare-tunnel")
         })
     let encrypting = classes.isEmpty ? [] : classesWithTLS
-    var ofCharts: Set<String> = []
+    // By their class, which is empty where the values name none.
+    var ofCharts: [String: Set<String>] = [:]
     for part in classes.isEmpty ? [] : releases.flatMap(\.activeParts) {
       guard let ingress = part["ingress"].node, ingress["enabled"]?.bool == true,
         ingress["tls"]?.bool == true || !ingress["tls"].items.isEmpty
       else { continue }
       let named = ingress["tls"]?.bool == true ? ingress : ingress["tls"]
-      ofCharts.formUnion((named?.descendants(limit: 200) ?? []).compactMap(\.node.string))
+      let name = (ingress["ingressClassName"] ?? ingress["className"])?.text ?? ""
+      ofCharts[name, default: []].formUnion(
+        (named?.descendants(limit: 200) ?? []).compactMap(\.node.string))
     }
     return traffic.ingresses.map {
       JoinedIngress(
-        object: $0, certified: certified[$0.ingressClass] ?? [:], ofCharts: ofCharts,
+        object: $0, certified: certified[$0.ingressClass] ?? [:],
+        ofCharts: [$0.ingressClass, ""].compactMap { ofCharts[$0] },
         isWhole: isWhole,
         hasTunnel: hasTunnel && !["alb", "gce"].contains($0.ingressClass),
         mayInheritTLS: $0.ingressClass.isEmpty

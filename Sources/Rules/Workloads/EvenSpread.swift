@@ -128,12 +128,6 @@ extension Workloads {
         "has a spread constraint without a labelSelector, so it selects no pods",
         at: constraint.location)
     }
-    // `countPodsMatchSelector` in `podtopologyspread/common.go`
-    if selector.isEmpty, constraint["matchLabelKeys"].items.isEmpty {
-      return .fails(
-        "has a spread constraint with an empty labelSelector, which counts no pods",
-        at: selector.node.location)
-    }
     if selector.matches(labels) { return nil }
     return .fails(
       "has a spread constraint whose labelSelector does not match its own pods",
