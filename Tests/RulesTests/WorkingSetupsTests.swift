@@ -58,6 +58,23 @@ import Testing
       values: {⟨truststore¦keystore⟩: {password: changeit}}
     """,
     """
+    pods/no-default-passwords
+    -- release.yaml --
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: registry, namespace: shop}
+    spec:
+      chart: {spec: {chart: registry, sourceRef: {kind: HelmRepository, name: registry}}}
+      values: {harborAdminPassword: Harbor12345, existingSecretAdminPassword: "⟨admin¦⟩"}
+    """,
+    """
+    pods/no-privileged mitigated
+    -- Deployment --
+    spec.template.spec:
+      hostUsers: ⟨false¦true⟩
+      containers: [{name: a, image: "shop:1", securityContext: {privileged: true}}]
+    """,
+    """
     network/called-ports
     -- Deployment client --
     spec.template.spec.containers: [{name: a, env: [{name: MASTER_ADDRESS, value: "web.shop.svc:9333"}]}]

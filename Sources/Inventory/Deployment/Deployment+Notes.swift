@@ -55,7 +55,13 @@ extension Deployment {
   }
 
   private static func fixForTypo(_ name: String) -> String {
-    "If \(visible(name)) is meant, correct the name. Then build again, because a missing file hides other errors."
+    // kustomize takes folders from anywhere, but files only from below its own.
+    let step =
+      name.hasPrefix("../") && name.isYAMLFile
+      ? "move it into a folder with a kustomization that lists it, and refer to that folder"
+      : "correct the name"
+    return
+      "If \(visible(name)) is meant, \(step). Then build again, because a missing file hides other errors."
   }
 
   private static let fixForMissingFile = """

@@ -64,7 +64,8 @@ extension Deployment {
     var named: Set<Substring> = []
     for text in instructions.texts where text.bytes.holds(" -f") && text.bytes.holds("kubectl") {
       // With a loop, or with `cd` and `-f .`, another line names the folder.
-      let isIndirect = ["-f .", "-f -", "-f $", "-f \"$", "-f *"].contains(where: text.bytes.holds)
+      let isIndirect = ["-f .", "-f -\n", "-f - ", "-f $", "-f \"$", "-f *"].contains(
+        where: text.bytes.holds)
       let signs: [StaticString] = ["apply ", "create "] + (isIndirect ? ["cd ", "for "] : [])
       for line in Instructions.commands(in: text) where signs.contains(where: line.holds) {
         for word in line.pieces(atAnyOf: " ;\"'`\r") {

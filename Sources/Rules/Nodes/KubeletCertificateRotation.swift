@@ -19,7 +19,8 @@ extension Nodes {
       """,
     fix: Fix(
       """
-      Set rotateCertificates: true in the KubeletConfiguration; the default is false. Without \
+      Set rotateCertificates: true in the KubeletConfiguration, or --rotate-certificates=true if \
+      the kubelet has no --config; the default is false. Without \
       kubeadm, also check that the kubelets' CSRs are approved and signed (see kready explain \
       nodes/kubelet-certificate-rotation).
       """,

@@ -165,7 +165,8 @@ extension Versions {
   private static let fixForOlder: Fix = """
     Upgrade this component, one minor version at a time and to its newest patch release, before \
     you upgrade the API servers again. For a kubelet, drain its node first. Before each step, remove \
-    the flags, feature gates and configuration versions that the next release no longer supports.
+    the flags, feature gates and configuration versions that the next release no longer supports. \
+    With an in-tree cloud provider, first move to the cloud-controller-manager.
     """
 
   /// The finding if kube-proxy is further apart from the kubelet on its node than allowed, or a

@@ -134,7 +134,7 @@ extension Versions {
       let source = running.parts == 0 ? "; the update channel allows no later release" : ""
       return .fails(
         "\(product)\(verb) end of life on \(end.date)\(source)\(oldestSupported(in: cluster))",
-        fix: fixForUpgrade(of: running, in: cluster)
+        fix: fixForUpgrade(of: running, in: cluster) ?? fixForOldFlags(of: running)
       ).mitigated(by: excuse(for: running, daysLate: cluster.now.days(since: end), in: cluster))
     }
     if Releases.isOutdated(at: cluster.now) {
@@ -189,6 +189,18 @@ extension Versions {
         "Raise kubernetes.version by one minor version at a time, and run omnictl cluster template sync. Before each step, fix the findings of versions/next-apis, and check that your Talos release supports the next version."
     }
     return tool == .rke ? withRKE : cluster.installer == .talos ? withTalos : nil
+  }
+
+  /// What stops old control planes on the way although none of their flags is removed.
+  private static func fixForOldFlags(of running: RunningMinor) -> Fix? {
+    if running.version.minor >= 22 { return nil }
+    return supported.fix.adding(
+      running.version.minor < 20
+        ? "Before 1.20, set --service-account-issuer and --service-account-signing-key-file on the API servers."
+        : nil
+    ).adding(
+      "Before 1.22, move the probes of kube-controller-manager and kube-scheduler to their HTTPS ports 10257 and 10259."
+    )
   }
 
   /// openshift/api, `config/v1/types_cluster_version.go`, `DesiredUpdate`.
