@@ -187,7 +187,7 @@ extension Objects {
 
   /// `--name value` in one item, among others that are written `--name=value`.
   private static func unsplitOption(of container: Container) -> Node? {
-    // Its entry point splits the arguments again, as in the Compose files of its makers.
+    // The Compose files of its makers use this form (redpanda-labs, `single-broker`).
     if container.image?.baseName == "redpanda", container.node["command"] == nil { return nil }
     let words = container.arguments
     let options = words.filter { $0.text?.hasPrefix("--") == true }
