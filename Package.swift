@@ -147,11 +147,16 @@ var staticExecutable: LinkerSetting {
     ]
     // Buffer pointers, ranges, identifiers, and the views of dictionaries.
     let common = ["R", "r", "W", "w", "N", "n", "O", "D4KeysV", "D6ValuesV"]
-    for getter in debugged.map({ "$ss\($0)16debugDescriptionSSvg" })
+    // Nor does anything print the version of the library, or use Codable for dictionaries.
+    let others = [
+      "$sSo19_SwiftStdlibVersionasE11descriptionSSvg",
+      "$sSDsSeRzSeR_rlE4fromSDyxq_Gs7Decoder_p_tKcfC", "$sSDsSERzSER_rlE6encode2toys7Encoder_p_tKF",
+    ]
+    for symbol in others + debugged.map({ "$ss\($0)16debugDescriptionSSvg" })
       + described.map({ "$ss\($0)11descriptionSSvg" })
       + common.map({ "$sS\($0)16debugDescriptionSSvg" })
     {
-      options += ["--wrap=\(getter)", "--defsym=__wrap_\(getter)=abort"]
+      options += ["--wrap=\(symbol)", "--defsym=__wrap_\(symbol)=abort"]
     }
     // Nothing needs these 140 KB of libm. Their wrappers stay undefined, so a call fails the link.
     let mathematics = """

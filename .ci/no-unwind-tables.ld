@@ -40,6 +40,9 @@ SECTIONS { /DISCARD/ : { *libswiftCore.a:Swift.o(
   .text.$ss8RangeSetV11descriptionSSvg .text.$ss8RangeSetV6RangesV11descriptionSSvg
   .text.$sS[RrWwNnO]16debugDescriptionSSvg
   .text.$sSD4KeysV16debugDescriptionSSvg .text.$sSD6ValuesV16debugDescriptionSSvg
+  .text.$sSo19_SwiftStdlibVersionasE11descriptionSSvg
+  /* And those to Codable for dictionaries. */
+  .text.$sSDsSeRzSeR_rlE4fromSDyxq_Gs7Decoder_p_tKcfC .text.$sSDsSERzSER_rlE6encode2toys7Encoder_p_tKF
 ) } } INSERT AFTER .text;
 /* The only callers of the functions of libm that Package.swift leaves undefined. */
 SECTIONS { /DISCARD/ : {
