@@ -15,7 +15,14 @@ public func hasPlaceholder(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
   for index in text.indices where isMark(text[index]) {
     if begins(at: index, in: text) { return true }
   }
-  return false
+  return text.first == UInt8(ascii: "#") && isBetweenHashes(text)
+}
+
+/// Whether the whole text is `##NAME##`. Inside a script, that may be a heading.
+private func isBetweenHashes(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
+  let name = text.dropFirst(2).prefix { (0x41...0x5A).contains($0) || $0 == UInt8(ascii: "_") }
+  return text.starts(with: "##".utf8) && name.count > 2
+    && text[name.endIndex...].elementsEqual("##".utf8)
 }
 
 /// Whether a word of the text is in capitals with an underscore, as people write what others are to
@@ -35,8 +42,7 @@ public func hasCapitalPlaceholder(_ text: some StringProtocol) -> Bool {
 private func isMark(_ byte: UInt8) -> Bool {
   switch byte {
   case UInt8(ascii: "$"), UInt8(ascii: "{"), UInt8(ascii: "["), UInt8(ascii: "("),
-    UInt8(ascii: "<"), UInt8(ascii: "%"), UInt8(ascii: "@"), UInt8(ascii: "_"), UInt8(ascii: "~"),
-    UInt8(ascii: "#"):
+    UInt8(ascii: "<"), UInt8(ascii: "%"), UInt8(ascii: "@"), UInt8(ascii: "_"), UInt8(ascii: "~"):
     true
   default: false
   }
@@ -74,11 +80,6 @@ private func begins(at index: Int, in text: UnsafeBufferPointer<UInt8>) -> Bool 
   case UInt8(ascii: "~"):
     return isWord(from: index + 1, to: UInt8(ascii: ":"), in: text)
       && text[(index + 1)...].prefix(200).contains(mark)
-  case UInt8(ascii: "#"):
-    // Only a whole value: in a script, `##NAME##` may be a heading.
-    guard index == 0, next == mark else { return false }
-    let name = text.dropFirst(2).prefix { (0x41...0x5A).contains($0) || $0 == UInt8(ascii: "_") }
-    return name.count > 2 && text[name.endIndex...].elementsEqual("##".utf8)
   case UInt8(ascii: "_"):
     // `__NAME__`
     guard next == mark, index == 0 || text[index - 1] != mark else { return false }
