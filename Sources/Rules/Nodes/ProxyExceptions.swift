@@ -131,7 +131,7 @@ extension Nodes {
     if isOwn, usesAddress, environment.title.holds("kubelet"), !hasPlaceholder(exceptions.value),
       !servers.contains(where: { server in names.contains { covers($0, server) } })
     {
-      if environment.hasFiles {
+      if environment.hasEnvironmentFiles {
         return .notAssessed(
           missing: .other("a check that NO_PROXY covers the API server's address"))
       }
@@ -176,7 +176,7 @@ struct StartEnvironment: Subject {
   let variables: [Assignment]
   let callsWebhooks: Bool
   /// Whether its unit reads further variables from files, which win.
-  var hasFiles = false
+  var hasEnvironmentFiles = false
 }
 
 extension Cluster {
@@ -193,7 +193,7 @@ extension Cluster {
         title: service.title, location: service.location, hostName: service.hostName,
         variables: dropIns.reduce(service.unit) { $0.applying($1) }.environment,
         callsWebhooks: service.name == "kube-apiserver.service",
-        hasFiles: ([service.unit] + self.dropIns(of: service)).contains {
+        hasEnvironmentFiles: ([service.unit] + self.dropIns(of: service)).contains {
           !$0.environmentFiles.isEmpty
         })
     }

@@ -134,7 +134,7 @@ extension Versions {
       let source = running.parts == 0 ? "; the update channel allows no later release" : ""
       return .fails(
         "\(product)\(verb) end of life on \(end.date)\(source)\(oldestSupported(in: cluster))",
-        fix: fixForUpgrade(of: running, in: cluster) ?? fixForOldFlags(of: running)
+        fix: fixForUpgrade(of: running, in: cluster) ?? fixForOldFlags(of: running, in: cluster)
       ).mitigated(by: excuse(for: running, daysLate: cluster.now.days(since: end), in: cluster))
     }
     if Releases.isOutdated(at: cluster.now) {
@@ -192,14 +192,14 @@ extension Versions {
   }
 
   /// What stops old control planes on the way although none of their flags is removed.
-  private static func fixForOldFlags(of running: RunningMinor) -> Fix? {
-    if running.version.minor >= 22 { return nil }
+  private static func fixForOldFlags(of running: RunningMinor, in cluster: Cluster) -> Fix? {
+    if running.version.minor >= 22 || cluster.apiServers.isEmpty { return nil }
     return supported.fix.adding(
       running.version.minor < 20
-        ? "Before 1.20, set --service-account-issuer and --service-account-signing-key-file on the API servers."
+        ? "Before you upgrade to 1.20, set --service-account-issuer and --service-account-signing-key-file on the API servers."
         : nil
     ).adding(
-      "Before 1.22, move the probes of kube-controller-manager and kube-scheduler to their HTTPS ports 10257 and 10259."
+      "Before you upgrade to 1.22, move the probes of kube-controller-manager and kube-scheduler to their HTTPS ports 10257 and 10259."
     )
   }
 

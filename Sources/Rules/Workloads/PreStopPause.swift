@@ -91,7 +91,7 @@ extension Workloads {
     judging: \.balancedWorkloads
   ) { balanced, cluster in
     if balanced.workload.pauses { return .passes }
-    // Its image has no sleep (coredns.io/plugins/health).
+    // CoreDNS delays its shutdown itself (coredns.io/plugins/health); its image has no sleep.
     if balanced.workload.runs(["coredns"]) {
       let files = cluster.mountedTexts(of: balanced.workload)
       if files.isEmpty { return .notAssessed(missing: .other("the Corefile")) }
