@@ -1,3 +1,4 @@
+import Text
 public import YAML
 
 /// An `intstr.IntOrString` as used by budgets and rollouts: a number or a percentage.

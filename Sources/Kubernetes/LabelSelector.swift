@@ -1,3 +1,4 @@
+import Text
 public import YAML
 
 /// A `metav1.LabelSelector`; an empty one matches everything.

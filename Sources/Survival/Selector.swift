@@ -1,3 +1,5 @@
+import Text
+
 /// A condition on one label.
 public struct Requirement: Sendable, Hashable {
   public enum Operation: Sendable, Hashable {

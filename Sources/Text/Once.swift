@@ -28,8 +28,9 @@ private final class Cell: Sendable {
   }
 }
 
-private final class Box<Value: Sendable>: Sendable {
-  let value: Value
+/// A value on the heap. A struct that holds a large value this way is copied with less code.
+public final class Box<Value: Sendable>: Sendable {
+  public let value: Value
 
-  init(_ value: Value) { self.value = value }
+  public init(_ value: Value) { self.value = value }
 }

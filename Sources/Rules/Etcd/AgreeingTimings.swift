@@ -1,5 +1,6 @@
 import Flags
 import Inventory
+import Text
 
 extension Etcd {
   static let agreeingTimings = Rule(

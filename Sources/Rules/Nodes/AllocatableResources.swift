@@ -1,6 +1,7 @@
 import Flags
 import Inventory
 import Kubernetes
+import Text
 
 extension Nodes {
   static let allocatableResources = Rule(

@@ -1,5 +1,6 @@
 import Flags
 import Inventory
+import Text
 
 extension Nodes {
   static let imageGarbageCollection = Rule(
