@@ -15,7 +15,69 @@ import Testing
           - {path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 2368}}}}
     """
 
+  private static let caller = """
+    network/called-ports
+    -- Service api --
+    spec: {selector: {app: api}, ports: [{port: 8080}]}
+    -- Deployment --
+    spec.template.spec.containers:
+    - name: a
+      env:
+    """
+
   @Test(arguments: [
+    """
+    \(caller)
+      - {name: API_BASE_URL, value: "http://api"}
+      - {name: ⟨API¦DB⟩_PORT, valueFrom: {secretKeyRef: {name: a, key: port}}}
+    """,
+    """
+    \(caller)
+      - {name: Api__Url, value: "http://api"}
+      - {name: ⟨Api¦Db⟩__Port, value: "8080"}
+    """,
+    """
+    network/ingress-backends
+    -- Service --
+    spec.ports: [{port: 80, targetPort: 2368}]
+    \(ingress)
+    metadata: {name: web, namespace: shop}
+    ---
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: nginx, namespace: shop}
+    spec:
+      chart: {spec: {chart: ingress-nginx, sourceRef: {kind: HelmRepository, name: charts}}}
+      values: {controller: {ingressClassResource: {name: ⟨inner¦outer⟩}}}
+    """,
+    """
+    network/listening-addresses
+    -- Service --
+    spec.ports: [{port: 8080}]
+    -- Deployment --
+    spec.template.metadata.annotations: {consul.hashicorp.com/connect-inject: "⟨true¦false⟩"}
+    spec.template.spec.containers: [{name: a, env: [{name: LISTEN_ADDR, value: "127.0.0.1:8080"}]}]
+    """,
+    """
+    network/dns-allowed
+    -- Deployment --
+    -- NetworkPolicy --
+    spec:
+      podSelector: {}
+      policyTypes: [Egress]
+      egress: [{to: [{podSelector: {}}, {ipBlock: {cidr: ⟨169.254.20.10¦192.0.2.10⟩/32}}]}]
+    """,
+    """
+    network/dns-allowed
+    -- Deployment --
+    -- NetworkPolicy --
+    spec: {podSelector: {}, policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}]}
+    -- names.yaml --
+    apiVersion: networking.k8s.aws/v1alpha1
+    kind: ApplicationNetworkPolicy
+    metadata: {name: names, namespace: ⟨shop¦bank⟩}
+    spec: {podSelector: {}, policyTypes: [Egress], egress: [{ports: [{port: 53, protocol: UDP}]}]}
+    """,
     """
     network/ingress-backends
     -- Service --

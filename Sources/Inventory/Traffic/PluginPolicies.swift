@@ -16,8 +16,11 @@ public struct PluginPolicy: Sendable {
 
   static let kinds = [
     "CiliumNetworkPolicy", "CiliumClusterwideNetworkPolicy", "GlobalNetworkPolicy",
-    "AdminNetworkPolicy", "BaselineAdminNetworkPolicy", "ClusterNetworkPolicy",
+    "AdminNetworkPolicy", "BaselineAdminNetworkPolicy", "ClusterNetworkPolicy", ofEKS,
   ]
+
+  /// A NetworkPolicy of EKS that can also name domains.
+  private static let ofEKS = "ApplicationNetworkPolicy"
 
   /// The first of the paths whose file seems to have a policy that lets all pods reach DNS.
   static func firstAllowingDNS(among files: [SourceFile], at paths: [String]) -> String? {
@@ -70,7 +73,7 @@ public struct PluginPolicy: Sendable {
   /// Whether the policy denies the pods whatever ingress it does not allow, and does not allow all.
   func isolates(_ workload: Workload, in cluster: Cluster) -> Bool {
     verdict(on: workload, in: cluster) { part in
-      guard part.limitsIngress else { return false }
+      guard part.limitsIngress, object.kind != Self.ofEKS else { return false }
       let rules = part.spec["ingress"].items
       if object.kind.hasSuffix("AdminNetworkPolicy") || object.kind == "ClusterNetworkPolicy" {
         // One that denies only some namespaces leaves the others to the policies below it.
@@ -151,7 +154,8 @@ public struct PluginPolicy: Sendable {
   /// A policy without a namespace may be for any. The API server ignores the namespace that kustomize
   /// gives to a policy for the whole cluster.
   fileprivate func mayApply(in namespace: String?) -> Bool {
-    !["NetworkPolicy", "CiliumNetworkPolicy"].contains(object.kind) || object.namespace == nil
+    !["NetworkPolicy", "CiliumNetworkPolicy", Self.ofEKS].contains(object.kind)
+      || object.namespace == nil
       || namespace == nil || object.namespace == namespace
   }
 
@@ -175,6 +179,7 @@ public struct PluginPolicy: Sendable {
     let space = workload.namespace.flatMap { name in
       cluster.objects("Namespace", named: name).first(where: \.group.isEmpty)
     }
+    if object.kind == Self.ofEKS { return LabelSelector(spec["podSelector"])?.matches(labels) }
     if object.group == "cilium.io" {
       guard let selector = LabelSelector(spec["endpointSelector"]) else { return false }
       return matchesEndpoint(selector, workload, space)

@@ -108,11 +108,18 @@ extension TrafficFacts {
     workload.template.containers.flatMap { calls(of: $0, in: workload) }
   }
 
+  /// What `API_BASE_URL`, `Api__Url` and `API_PORT` have in common.
+  private static func stem(_ name: String) -> [Substring] {
+    name.lowercased().pieces("_").dropLast().filter { $0 != "base" }
+  }
+
   private func calls(of container: Container, in workload: Workload) -> [ServiceCall] {
     var found: [ServiceCall] = []
     var variables: [String: Node] = [:]
     let all = cluster.variables(of: container, in: workload).all
     for one in all where one.name.hasSuffix("PORT") { variables[one.name] = one.value }
+    let withPorts = Set(
+      all.filter { $0.name.lowercased().hasSuffix("port") }.map { Self.stem($0.name) })
     let arguments = container.arguments
     var named: [(String, Node?)] =
       all.map { ($0.name, $0.value) }
@@ -136,7 +143,7 @@ extension TrafficFacts {
           (port, place) = (
             apart.text.flatMap { Int($0) }, services.isEmpty ? place : apart.location
           )
-        } else if address.port == nil, apart == nil, !name.holds("HOST"),
+        } else if address.port == nil, !withPorts.contains(Self.stem(name)), !name.holds("HOST"),
           !container.settings.contains(where: { $0.name.hasSuffix("-port") })
         {
           port = ["http": 80, "https": 443][address.scheme ?? ""]

@@ -277,13 +277,15 @@ extension Network {
     if ports.isEmpty {
       // All ports are allowed, so DNS is too if the peers may include the DNS pods.
       return peers.isEmpty
-        || peers.contains { $0["namespaceSelector"].given != nil || isEverywhere($0["ipBlock"]) }
+        || peers.contains { $0["namespaceSelector"].given != nil || mayHaveDNS($0["ipBlock"]) }
     }
     return ClusterResolver.hasPort(53, rule) || ClusterResolver.hasPort(5353, rule)
   }
 
-  /// Whether the range is so wide that it has the pods of the cluster in it: `10.0.0.0/8`.
-  private static func isEverywhere(_ block: Node?) -> Bool {
+  /// Whether the range is so wide that it has the pods of the cluster in it, such as `10.0.0.0/8`,
+  /// or is the address of NodeLocal DNSCache in the manuals of Kubernetes and Kubespray.
+  private static func mayHaveDNS(_ block: Node?) -> Bool {
+    if ["169.254.20.10/32", "169.254.25.10/32"].contains(block["cidr"]?.text) { return true }
     let length = block["cidr"]?.text?.pieces("/").last.flatMap { Int($0) }
     return length.map { $0 <= 12 } ?? false
   }

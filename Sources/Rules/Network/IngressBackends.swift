@@ -255,11 +255,11 @@ extension Network {
     }
   }
 
-  /// Whether its class is `nginx`, and nothing says that this is the controller of F5.
+  /// Whether its class is named for nginx, and nothing says that this is the controller of F5.
   private static func hasClassOfNginx(_ ingress: Object, in cluster: Cluster) -> Bool {
-    ingress.ingressClass == "nginx"
+    ingress.ingressClass.holds("nginx")
       && !ingress.annotations.pairs.contains { $0.key.hasPrefix("nginx.org/") }
-      && !cluster.objects("IngressClass", named: "nginx").contains {
+      && !cluster.objects("IngressClass", named: ingress.ingressClass).contains {
         $0.spec["controller"]?.text?.hasPrefix("nginx.org/") == true
       }
   }
@@ -267,18 +267,34 @@ extension Network {
   private static func has(
     _ service: Service, _ port: String, for ingress: Object, in cluster: Cluster
   ) -> Bool {
-    // ingress-nginx also takes the target port (`serviceEndpoints` in its `controller.go`).
-    let isForNginx =
-      ingress.mayBeForIngressNginx
-      && ingress.annotations.pairs.contains {
-        $0.key.hasPrefix("nginx.ingress.kubernetes.io/")
-      }
+    if service.ports.contains(where: { $0["port"]?.text == port || $0["name"]?.text == port }) {
+      return true
+    }
+    return service.ports.contains { $0["targetPort"]?.text == port }
+      && takesTargetPorts(ingress, in: cluster)
+  }
+
+  /// Whether its controller also finds a port by the target port. ingress-nginx does (`serviceEndpoints`),
+  /// also as the application routing of AKS, and so do Azure's Application Gateway
+  /// (`backendhttpsettings.go`) and haproxy-ingress (`FindServicePort`).
+  private static func takesTargetPorts(_ ingress: Object, in cluster: Cluster) -> Bool {
+    let ofAzure = [
+      "azure-application-gateway", "azure/application-gateway",
+      "webapprouting.kubernetes.azure.com",
+    ]
+    if ofAzure.contains(ingress.ingressClass) { return true }
+    let isOfChart = cluster.releases(ofChart: "ingress-nginx").contains {
+      $0.values[path: "controller.ingressClassResource.name"].text ?? "nginx"
+        == ingress.ingressClass
+    }
+    let keys = ingress.annotations.pairs.map(\.key)
+    return isOfChart
+      || ingress.ingressClass.holds("haproxy")
+        && keys.contains { $0.hasPrefix("haproxy-ingress.github.io/") }
+      || ingress.mayBeForIngressNginx
+        && keys.contains { $0.hasPrefix("nginx.ingress.kubernetes.io/") }
       || cluster.objects("IngressClass", named: ingress.ingressClass).contains {
         $0.spec["controller"]?.text?.hasPrefix("k8s.io/ingress-nginx") == true
       }
-    return service.ports.contains {
-      $0["port"]?.text == port || $0["name"]?.text == port
-        || isForNginx && $0["targetPort"]?.text == port
-    }
   }
 }

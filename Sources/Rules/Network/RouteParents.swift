@@ -28,6 +28,11 @@ extension Network {
       spec: {parentRefs: [{namespace: shop, name: ↓wbe}]}
       """,
     further: """
+      # not assessed: the Gateway is only a patch
+      -- HTTPRoute --
+      spec: {parentRefs: [{namespace: shop, name: edge, sectionName: http}]}
+      -- edge.yaml --
+      {apiVersion: gateway.networking.k8s.io/v1, kind: Gateway, metadata: {name: edge, namespace: shop}}
       # fails, complete
       -- HTTPRoute --
       spec: {parentRefs: [{namespace: shop, name: web, sectionName: ↓http3}]}
@@ -106,6 +111,11 @@ extension Network {
           || found != nil && cluster.objects("Gateway", named: name.text ?? "").count == 1
       else {
         faults.add(doubt: .notAssessed(missing: .wholeCluster))
+        continue
+      }
+      // A patch with annotations says nothing about the listeners.
+      if let found, found.spec == nil {
+        faults.add(doubt: .notAssessed(missing: .objects("Gateway")))
         continue
       }
       if found?.spec["listeners"].items.contains(where: { $0["name"].isUnknown }) == true {

@@ -111,6 +111,8 @@ extension Workloads {
         )
       } else if let node = utilization, let share = node.int, let limit,
         limit > .zero,
+        // The autoscaler takes the request of the pod, if it has one (`calculatePodLevelRequests`).
+        only != nil || cluster.target(of: autoscaler)?.hasPodLevel("requests", name) != true,
         let request = sum(containers.map { $0.request(name) ?? $0.limit(name) }),
         request * share >= limit * 100
       {
