@@ -48,4 +48,12 @@ import Testing
     ])
     #expect(found.notes.refused.first?.fix?.hasPrefix("If settings.yaml is meant") == true)
   }
+
+  @Test func aMistypedFileOutsideTheFolderHasToMove() {
+    let found = read([
+      ("app/kustomization.yaml", "resources: [../common/settings]\n"),
+      ("common/settings.yaml", Self.map("a")),
+    ])
+    #expect(found.notes.refused.first?.fix?.contains("move it into a folder") == true)
+  }
 }

@@ -47,6 +47,11 @@ extension Auditor {
       return
         "Most manifests are left out, because no Flux or Argo CD object leads to them. To include them, pass --all-files."
     }
+    if cluster.objects.isEmpty, cluster.hosts.isEmpty, cluster.installer == nil,
+      let template = cluster.inputs.templates.first
+    {
+      return "Render templates such as \(visible(template.shownPath)), and audit the result."
+    }
     let absent = cluster.inputs.deployment.missing.filter { !$0.kind.isPath }
     let hasOnlyCharts = cluster.objects.isEmpty && cluster.hosts.isEmpty && !absent.isEmpty
     if !cluster.showsOnlyApplications, !hasOnlyCharts {

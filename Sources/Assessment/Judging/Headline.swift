@@ -37,6 +37,10 @@ public struct Headline: Sendable {
     if inputs.unrecognised.contains(where: { $0.path.lastPiece("/") == "cdk8s.yaml" }) {
       return ["For cdk8s, run: cdk8s synth --stdout | kready audit -"]
     }
+    let generators = [".ts", ".jsonnet", ".cue", ".dhall", ".nix"]
+    if inputs.unrecognised.contains(where: { generators.contains(where: $0.path.hasSuffix) }) {
+      return ["If a program generates the manifests, pipe its output to kready audit -"]
+    }
     if inputs.unrecognised.count > 3 { return [] }
     let isExplained = inputs.isOfTerraform
     return inputs.unrecognised.filter { !isExplained || !$0.path.hasSuffix(".tf") }.map {

@@ -32,7 +32,9 @@ extension Deployment {
       var note = DeploymentNotes.Note(
         each.place.path, each.message + more, at: each.place,
         fix: each.missingFile == nil
-          ? each.fix : excuses.suggestion(for: each).map(Self.fixForTypo) ?? Self.fixForMissingFile)
+          ? each.fix
+          : excuses.suggestion(for: each).map { Self.fixForTypo($0, in: each) }
+            ?? Self.fixForMissingFile)
       note.failsBuild = true
       note.doubt = excuses.doubt(about: each, in: folder)
       note.overlay = tree.kustomization(in: folder)?.path
@@ -54,10 +56,10 @@ extension Deployment {
     return build.mistakes.first { $0.kind == .joinedNamespaces }
   }
 
-  private static func fixForTypo(_ name: String) -> String {
+  private static func fixForTypo(_ name: String, in error: BuildError) -> String {
     // kustomize takes folders from anywhere, but files only from below its own.
     let step =
-      name.hasPrefix("../") && name.isYAMLFile
+      error.missingFile?.hasPrefix("../") == true && name.isYAMLFile
       ? "move it into a folder with a kustomization that lists it, and refer to that folder"
       : "correct the name"
     return
