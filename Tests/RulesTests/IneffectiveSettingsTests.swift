@@ -47,6 +47,19 @@ import Testing
     spec: {controller: ⟨traefik.io/ingress-controller¦k8s.io/ingress-nginx⟩}
     """,
     """
+    network/enforced-ingress-limits
+    -- Ingress --
+    metadata.annotations: {⟨nginx.¦⟩ingress.kubernetes.io/whitelist-source-range: 192.0.2.0/24}
+    spec.ingressClassName: public
+    -- Deployment --
+    spec.template.spec.containers: [{name: a, args: [/nginx-ingress-controller]}]
+    -- class.yaml --
+    apiVersion: networking.k8s.io/v1
+    kind: IngressClass
+    metadata: {name: public}
+    spec: {controller: k8s.io/ingress-nginx}
+    """,
+    """
     network/narrow-load-balancers
     -- service.yaml --
     apiVersion: v1

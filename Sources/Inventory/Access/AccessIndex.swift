@@ -149,6 +149,24 @@ extension AccessFacts {
     return given.isEmpty ? .unbound : .namespaced(given)
   }
 
+  /// The rule with which a role impersonates a user or group that the input binds to cluster-admin.
+  public func impersonationOfAdministrators(by role: Role) -> (rule: PolicyRule, grant: String)? {
+    for rule in role.rules where rule.allows("impersonate") {
+      let administrators = cluster.cache.administrators.value {
+        let bindings = cluster.bindings.filter {
+          $0.isClusterWide && $0.roleName == "cluster-admin"
+        }
+        return Set(bindings.flatMap(\.subjects).map { "\($0.kind.lowercased()) \($0.name)" })
+      }
+      for kind in ["user", "group"] where rule.covers(kind + "s") {
+        for name in rule.resourceNames where administrators.contains("\(kind) \(name)") {
+          return (rule, "impersonate on the \(kind) \(name), which is bound to cluster-admin")
+        }
+      }
+    }
+    return nil
+  }
+
   /// The role that a binding refers to, with its aggregated rules, if it is in the input.
   public func role(of binding: Binding) -> Role? {
     roleIndex(of: binding).map { cluster.roles[$0].keeping(cluster.index.access.rules[$0]) }

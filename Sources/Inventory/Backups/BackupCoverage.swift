@@ -132,7 +132,7 @@ public struct BackupCoverage {
     return (byFiles || template["snapshotVolumes"]?.bool != false) && takesClaims(template)
   }
 
-  private static func takesClaims(_ template: Node) -> Bool {
+  static func takesClaims(_ template: Node) -> Bool {
     func list(_ field: String) -> [String] { template[field].items.compactMap(\.text) }
     let claims = ["persistentvolumeclaims", "pvc", "persistentvolumeclaim"]
     let volumes = ["persistentvolumes", "pv", "persistentvolume"]
@@ -153,7 +153,7 @@ public struct BackupCoverage {
     return included.isEmpty || included.contains { $0.isUnknown || matches($0, namespace) }
   }
 
-  private static func includes(_ template: Node, _ namespace: String) -> Bool {
+  static func includes(_ template: Node, _ namespace: String) -> Bool {
     let included = template["includedNamespaces"].items
     return (included.isEmpty || included.contains { matches($0, namespace) })
       && !template["excludedNamespaces"].items.contains { matches($0, namespace) }
@@ -164,7 +164,7 @@ public struct BackupCoverage {
     Glob((pattern.text ?? "").utf8).matches(Array(namespace.utf8)[...])
   }
 
-  private static func selectsLabels(_ template: Node) -> Bool {
+  static func selectsLabels(_ template: Node) -> Bool {
     let selector = LabelSelector(template["labelSelector"])
     return selector.map { !$0.isEmpty } ?? false || !template["orLabelSelectors"].items.isEmpty
   }
@@ -289,20 +289,5 @@ extension BackupCoverage {
     }
     if names.isEmpty { names = ["default"] }
     return names.contains { jobs.contains(String($0)) }
-  }
-}
-
-extension BackupFacts {
-  /// The flag of Velero's server that makes file-system backups the default of all schedules.
-  public var fileBackupFlag: Node? { cluster.cache.fileBackupFlag.value(findFileBackupFlag) }
-
-  private func findFileBackupFlag() -> Node? {
-    let flags = ["--default-volumes-to-fs-backup", "--default-volumes-to-restic"]
-    for workload in cluster.workloads where workload.isLongRunning && workload.runs(["velero"]) {
-      for word in workload.template.containers.flatMap(\.arguments) {
-        if flags.contains(where: { GoValue.bool(of: $0, in: word.text) == true }) { return word }
-      }
-    }
-    return nil
   }
 }

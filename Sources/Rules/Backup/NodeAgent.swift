@@ -33,6 +33,16 @@ extension Backup {
       -- Deployment velero/velero --
       spec.template.spec.containers:
       - {name: velero, image: "velero/velero:v1.17.0", args: [server, ↓--default-volumes-to-fs-backup]}
+      # fails, complete: a pod asks for a file-system backup
+      -- Schedule --
+      spec.template: {includedNamespaces: [shop]}
+      -- Deployment --
+      spec.template.metadata.annotations: {backup.velero.io/backup-volumes: ↓data}
+      # not applicable, complete: the schedule is for another namespace
+      -- Schedule --
+      spec.template: {includedNamespaces: [bank]}
+      -- Deployment --
+      spec.template.metadata.annotations: {backup.velero.io/backup-volumes: data}
       # fails: the chart has no agent by default
       -- Schedule --
       spec.template: {defaultVolumesToFsBackup: ↓true}
@@ -59,7 +69,8 @@ extension Backup {
     let fields = ["defaultVolumesToFsBackup", "defaultVolumesToRestic", "snapshotMoveData"]
     let own = fields.compactMap { template[$0] }.first { $0.bool == true }
     let isSet = template[fields[0]] != nil || template[fields[1]] != nil
-    guard let node = own ?? (isSet ? nil : cluster.backups.fileBackupFlag) else {
+    let byDefault = isSet ? nil : cluster.backups.fileBackupFlag
+    guard let node = own ?? byDefault ?? cluster.backups.requestForFileBackup(in: schedule) else {
       return .notApplicable
     }
     let runs = cluster.workloads.contains { workload in

@@ -28,6 +28,8 @@ extension Controllers {
     further: """
       # fails
       cp-1$ kube-controller-manager ↓--controllers=*,-garbage-collector-controller
+      # fails: nothing evicts the pods of a failed node
+      cp-1$ kube-controller-manager ↓--controllers=*,-taint-eviction-controller
       # fails
       cp-1$ kube-controller-manager ↓--controllers=deployment,replicaset,endpoint
       # passes: a cloud controller manager or the network plugin replaces these controllers
@@ -66,7 +68,12 @@ extension Controllers {
     guard option.isSet else { return withoutKey(manager, in: cluster) ?? .notApplicable }
     let names = option.list
     let all = names.contains("*")
-    let missing = essential.filter { name, aliases in
+    // KEP-3902: since 1.29, node-lifecycle-controller only sets the taints.
+    let isSeparate =
+      manager.version?.minor ?? cluster.servedMinor >= 29
+      && manager.options.gate("SeparateTaintEvictionController") != false
+    let needed = essential + (isSeparate ? [("taint-eviction-controller", [])] : [])
+    let missing = needed.filter { name, aliases in
       let spellings = [name] + aliases
       if spellings.contains(where: { names.contains("-" + $0) }) { return true }
       return !all && !spellings.contains(where: names.contains)

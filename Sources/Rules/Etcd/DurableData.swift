@@ -63,6 +63,23 @@ extension Etcd {
         command: [etcd, --name=a, --initial-cluster=a=https://a:2380, ↓--data-dir=/var/lib/etcd/a]
         volumeMounts: [{name: data, mountPath: /data}]
       spec.volumes: [{name: data, hostPath: {path: /var/lib/etcd}}]
+      # fails
+      etcd-1$ etcd --name=etcd-1 ↓--data-dir=/var/lib/etcd
+      -- hosts/etcd-1/etc/fstab --
+      tmpfs /var/lib/etcd tmpfs size=2G 0 0
+      # passes: a disk is mounted below the tmpfs
+      etcd-1$ etcd --name=etcd-1 --data-dir=/mnt/etcd/data
+      -- hosts/etcd-1/etc/fstab --
+      tmpfs /mnt tmpfs size=1M 0 0
+      UUID=0b6c3f0e /mnt/etcd ext4 defaults 0 2
+      # fails
+      -- hosts/etcd-1/etc/systemd/system/etcd.service --
+      [Service]
+      ExecStart=/usr/bin/docker run --rm quay.io/coreos/etcd:v3.6.5 etcd --name=a ↓--data-dir=/data
+      # passes
+      -- hosts/etcd-1/etc/systemd/system/etcd.service --
+      [Service]
+      ExecStart=/usr/bin/docker run --rm -v /data:/data quay.io/coreos/etcd:v3.6.5 etcd --name=a --data-dir=/data
       # not applicable: the directory is not known
       etcd-1$ etcd --name=etcd-1
       # passes: each of two members in one pod has its own volume
@@ -81,10 +98,10 @@ extension Etcd {
         volumes: [{name: main, hostPath: {path: /srv/main}}, {name: events, hostPath: {path: /srv/events}}]
       """,
     judging: \.etcd.configured
-  ) { member, _ in
+  ) { member, cluster in
     judge(member) { process in
       if process.isSeed { return .notApplicable }
-      let log = judge(directory: "wal-dir", of: process)
+      let log = judge(directory: "wal-dir", of: process, cluster)
       if case .fails = log { return log.advising(fixForLog) }
       // The default is NAME.etcd in the working directory, which is / in the images that Kubernetes
       // built, and /var/lib/etcd in etcd's own. The registry has both (etcd#19798).
@@ -99,7 +116,7 @@ extension Etcd {
           "has no --data-dir, so it stores its data in the container",
           at: process["data-dir"].location)
       }
-      return judge(directory: "data-dir", of: process)
+      return judge(directory: "data-dir", of: process, cluster)
     }
   }
 
@@ -109,12 +126,20 @@ extension Etcd {
     member add). Restore the snapshot only if etcd has just one member.
     """
 
-  private static func judge(directory name: String, of process: Component) -> Verdict {
+  private static func judge(directory name: String, of process: Component, _ cluster: Cluster)
+    -> Verdict
+  {
     let option = process[name]
     guard option.isSet, let path = option.value, path.hasPrefix("/"), !path.contains("$") else {
       return .notApplicable
     }
-    guard let pod = process.pod else { return judge(path, at: option.location) }
+    let mounts = cluster.systemFile(at: "/etc/fstab", on: process.host)?.lines ?? []
+    guard let pod = process.pod else {
+      return runsWithoutVolumes(process)
+        ? .fails(
+          "stores its data in \(path), inside a container without volumes", at: option.location)
+        : judge(path, among: mounts, at: option.location)
+    }
     guard let mount = process.container?.mount(of: path)["name"]?.text else {
       return .fails("stores its data in \(path), which is not on a volume", at: option.location)
     }
@@ -124,16 +149,51 @@ extension Etcd {
       return .fails(
         "stores its data in \(path), which is on an emptyDir volume", at: option.location)
     }
-    guard let source = volume["hostPath"]["path"]?.text else { return .passes }
-    return judge(source, at: option.location)
+    guard volume["hostPath"]["path"]?.text != nil else { return .passes }
+    return judge(process.hostPath(of: path), among: mounts, at: option.location)
   }
 
-  private static func judge(_ path: String, at location: Location) -> Verdict {
+  /// Whether a unit starts it in a new container each time, and mounts nothing there.
+  private static func runsWithoutVolumes(_ process: Component) -> Bool {
+    let file = process.location.file
+    return process.source == .unit
+      && ["docker run", "podman run"].contains(where: file.holdsUncommented)
+      && [" --rm", "docker rm", "podman rm"].contains(where: file.holdsUncommented)
+      && !["-v", "--mount", "$"].contains(where: file.holdsUncommented)
+  }
+
+  /// `mounts` are the lines of the host's fstab(5).
+  private static func judge(_ path: String, among mounts: [SystemFile.Line], at location: Location)
+    -> Verdict
+  {
+    var nearest: (point: Substring, type: Substring) = ("", "")
+    for line in mounts {
+      if let mount = line.mount(of: path), mount.point.count >= nearest.point.count {
+        nearest = mount
+      }
+    }
+    if nearest.type == "tmpfs" || nearest.type == "ramfs" {
+      return .fails(
+        "stores its data in \(path), which /etc/fstab puts in memory (\(nearest.type))",
+        at: location)
+    }
     // file-hierarchy(7): directories that are cleared at boot.
     let temporary = ["/tmp/", "/dev/shm/", "/run/", "/var/run/"]
     let isTemporary = temporary.contains { path.isInside($0) }
     return isTemporary
       ? .fails("stores its data in \(path), which is cleared when the host restarts", at: location)
       : .passes
+  }
+}
+
+extension SystemFile.Line {
+  /// Whether this line of fstab mounts a folder of the path at boot. `UUID=…` counts as two words.
+  fileprivate func mount(of path: String) -> (point: Substring, type: Substring)? {
+    let fields = words.dropFirst(words[0].allSatisfy(\.isUppercase) ? 2 : 1)
+    guard let point = fields.first, let type = fields.dropFirst().first, point.hasPrefix("/"),
+      path.isInside(point.hasSuffix("/") ? String(point) : point + "/"),
+      !fields.contains(where: { $0.holds("noauto") })
+    else { return nil }
+    return (point, type)
   }
 }

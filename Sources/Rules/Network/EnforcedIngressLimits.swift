@@ -64,8 +64,8 @@ extension Network {
     let name = known?.name ?? ingress.ingressClass
     let controller = known?.spec["controller"]?.text
     guard let limit = limits.first else {
-      return controller?.holds("ingress-nginx") == true
-        ? limitForTraefik(of: ingress, class: name) : .passes
+      guard controller?.holds("ingress-nginx") == true else { return .passes }
+      return limitWithOldPrefix(of: subject) ?? limitForTraefik(of: ingress, class: name)
     }
     if controller.map({ $0.holds("ingress-nginx") || $0.holds("higress") || $0.holds("approuting") }
     )
@@ -104,6 +104,26 @@ extension Network {
         by: subject.mayBeGuarded ? "something in front of it may restrict access" : nil)
   }
 
+  /// ingress-nginx has read only its own prefix since 0.9.0, unless --annotations-prefix names another.
+  private static func limitWithOldPrefix(of subject: LimitedIngress) -> Verdict? {
+    let ingress = subject.object
+    let limits = ingress.limitsOfIngress
+    guard let limit = limits.first,
+      limits.allSatisfy({ $0.key.hasPrefix("ingress.kubernetes.io/") }),
+      !ingress.annotations.pairs.contains(where: { $0.key.hasSuffix("-snippet") })
+    else { return nil }
+    guard subject.readsOwnPrefix else {
+      return .notAssessed(missing: .other("the ingress controller"))
+    }
+    return Verdict.fails(
+      "has \(limit.key), but ingress-nginx reads only nginx.\(limit.key)", at: limit.keyLocation,
+      fix:
+        "Check that the restriction still admits all clients that need access. Then put nginx. in front of each annotation that begins with ingress.kubernetes.io/.",
+      whateverValue: true
+    ).mitigated(by: ingress.isForStaff ? "its load balancer seems to be internal" : nil)
+      .mitigated(by: subject.mayBeGuarded ? "something in front of it may restrict access" : nil)
+  }
+
   /// The other way round: an Ingress of ingress-nginx whose only restriction is a Middleware.
   private static func limitForTraefik(of ingress: Object, class name: String) -> Verdict {
     let limits = ingress.limitsOfIngress
@@ -132,6 +152,8 @@ extension Network {
     let mayBeGuarded: Bool
     /// Whether Traefik has the provider that reads the annotations of ingress-nginx.
     let hasTranslator: Bool
+    /// Whether the input has ingress-nginx, and shows that it keeps its default prefix of annotations.
+    let readsOwnPrefix: Bool
   }
 
   private static func limitedIngresses(_ cluster: Cluster) -> [LimitedIngress] {
@@ -146,11 +168,17 @@ extension Network {
     let hasTranslator = (keys + flags.compactMap(\.text)).contains {
       $0.lowercased().holds("ingressnginx") && !$0.hasSuffix("=false")
     }
+    let words = cluster.workloads.flatMap(\.template.running).flatMap(\.arguments).compactMap(
+      \.text)
+    let readsOwnPrefix =
+      words.contains("/nginx-ingress-controller")
+      && !words.contains { $0.holds("annotations-prefix") }
     let mayBeGuarded = cluster.mayGuardAllRoutes
     let usual = cluster.ingressClasses.first(where: isDefaultClass)
     return ingresses.map {
       LimitedIngress(
-        object: $0, defaultClass: usual, mayBeGuarded: mayBeGuarded, hasTranslator: hasTranslator)
+        object: $0, defaultClass: usual, mayBeGuarded: mayBeGuarded, hasTranslator: hasTranslator,
+        readsOwnPrefix: readsOwnPrefix)
     }
   }
 }

@@ -80,6 +80,13 @@ extension RBAC {
         verbs: [impersonate]
         resourceNames: ["system:admin"]
       -- ClusterRoleBinding --
+      # fails: the group is bound to cluster-admin
+      -- ClusterRole --
+      rules: [↓{apiGroups: [""], resources: [users, groups], verbs: [impersonate], resourceNames: [root, sre]}]
+      -- ClusterRoleBinding --
+      -- ClusterRoleBinding sre --
+      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+      subjects: [{kind: Group, name: sre}]
       # fails: the one role that it may bind allows everything
       -- ClusterRole --
       rules:

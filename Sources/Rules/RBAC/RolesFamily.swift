@@ -29,7 +29,10 @@ extension RBAC {
       if role.rules.contains(where: \.grantsEverything) {
         return grantsByWildcard(powers, role, in: cluster) ? .reportedElsewhere : .notApplicable
       }
-      let granted = Role.powers(of: role.rules, among: powers)
+      var granted = Role.powers(of: role.rules, among: powers)
+      if powers.contains(.impersonation), granted[.impersonation] == nil {
+        granted[.impersonation] = cluster.access.impersonationOfAdministrators(by: role)
+      }
       guard let found = powers.lazy.compactMap({ granted[$0] }).first, !isRoleExempt(role) else {
         return grantsByWildcard(powers, role, in: cluster) ? .reportedElsewhere : .passes
       }
@@ -37,7 +40,7 @@ extension RBAC {
       let held: [Power] = powers.filter { granted[$0] != nil }
       let rights: [String] = held.map { $0.rawValue }
       let granting: [PolicyRule] = role.rules.filter { rule in
-        held.contains { rule.grant(of: $0) != nil }
+        rule.location == found.rule.location || held.contains { rule.grant(of: $0) != nil }
       }
       switch cluster.access.reach(of: role) {
       case .clusterWide(let bindings):

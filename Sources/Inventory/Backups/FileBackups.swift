@@ -1,0 +1,36 @@
+import Flags
+public import Kubernetes
+import Text
+public import YAML
+
+extension BackupFacts {
+  /// The flag of Velero's server that makes file-system backups the default of all schedules.
+  public var fileBackupFlag: Node? { cluster.cache.fileBackupFlag.value(findFileBackupFlag) }
+
+  /// The annotation with which a pod in the namespaces of a Velero schedule asks for a file-system backup.
+  public func requestForFileBackup(in schedule: Object) -> Node? {
+    guard let template = schedule.spec["template"], !BackupCoverage.selectsLabels(template),
+      BackupCoverage.takesClaims(template), schedule.spec["paused"]?.bool != true
+    else { return nil }
+    let requests = cluster.cache.fileBackupRequests.value {
+      var seen: Set<String> = []
+      return cluster.workloads.compactMap { workload in
+        guard let node = workload.template.annotations.node["backup.velero.io/backup-volumes"],
+          node.text?.isEmpty == false, seen.insert(workload.namespace ?? "").inserted
+        else { return nil }
+        return (workload.namespace ?? "", node)
+      }
+    }
+    return requests.prefix(100).first { BackupCoverage.includes(template, $0.namespace) }?.node
+  }
+
+  private func findFileBackupFlag() -> Node? {
+    let flags = ["--default-volumes-to-fs-backup", "--default-volumes-to-restic"]
+    for workload in cluster.workloads where workload.isLongRunning && workload.runs(["velero"]) {
+      for word in workload.template.containers.flatMap(\.arguments) {
+        if flags.contains(where: { GoValue.bool(of: $0, in: word.text) == true }) { return word }
+      }
+    }
+    return nil
+  }
+}
