@@ -261,6 +261,26 @@ import Testing
       metadata: {name: web, namespace: shop}
       spec: {targetRef: {group: "", kind: Service, name: ⟨web¦api⟩}}
       """,
+      """
+      pods/root-user mitigated
+      -- Pod owner --
+      spec.restartPolicy: ⟨Never¦Always⟩
+      spec.containers: [{name: a, image: "busybox:1.37", securityContext: {runAsUser: 0}}]
+      """,
+      """
+      pods/no-host-namespaces mitigated
+      -- DaemonSet --
+      spec.template.spec.hostNetwork: true
+      spec.template.spec.containers: [{name: a, image: "rancher/pushprox-⟨client¦proxy⟩:v0.1.3"}]
+      """,
+      """
+      objects/valid-names mitigated
+      -- job⟨-template¦⟩.yaml --
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {namespace: shop}
+      spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: "a:1"}]}}}
+      """,
     ] as [Substring])
   func onlyTheNeighbourFails(_ text: Substring) throws { try Variants.expectOnlySecondToFail(text) }
 }

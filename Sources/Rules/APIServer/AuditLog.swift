@@ -16,11 +16,11 @@ extension APIServer {
       """,
     fix: Fix(
       """
-      Write an audit policy; one rule with level: Metadata is a start. First mount the policy and \
-      a writable log directory (kubeadm: apiServer.extraVolumes), or the API server will not \
-      start. Then set --audit-policy-file and --audit-log-path. Unless the log is limited already, \
-      set --audit-log-maxage=30, --audit-log-maxbackup=10 and --audit-log-maxsize=100 in the same \
-      place.
+      Write an audit policy; one rule with level: Metadata is a start. Mount it and a writable log \
+      directory (kubeadm: apiServer.extraVolumes), or the API server will not start. Then set \
+      --audit-policy-file and --audit-log-path (kubeadm: apiServer.extraArgs). Unless the log is \
+      limited already, set --audit-log-maxage=30, --audit-log-maxbackup=10 and \
+      --audit-log-maxsize=100 in the same place.
       """,
       .set("audit-policy-file"),
       .set("audit-log-path"),

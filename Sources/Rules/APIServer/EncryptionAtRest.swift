@@ -15,12 +15,11 @@ extension APIServer {
       """,
     fix: Fix(
       """
-      Write an EncryptionConfiguration for secrets, with identity first and secretbox second. On \
-      all control-plane hosts, mount this same file into the API server, make it readable only by \
-      the API server's user, and set --encryption-provider-config to it. Create the key with head \
-      -c 32 /dev/urandom | base64. Once all API servers use the file, put secretbox first, restart \
-      them one at a time, and run kubectl get secrets -A -o json | kubectl replace -f -. Keep a \
-      copy of the key outside the cluster.
+      Write an EncryptionConfiguration for secrets, with identity first and secretbox second (key: \
+      head -c 32 /dev/urandom | base64). Keep a copy of the key outside the cluster. Mount the \
+      same file into every API server (kubeadm: apiServer.extraVolumes), readable only by its \
+      user, and set --encryption-provider-config. Once all use it, put secretbox first, restart \
+      them one at a time, and run kubectl get secrets -A -o json | kubectl replace -f -.
       """,
       .set("encryption-provider-config"),
       with: [

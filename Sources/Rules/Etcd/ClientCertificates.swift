@@ -15,7 +15,7 @@ extension Etcd {
     fix: Fix(
       """
       First give every client a certificate: the API servers (--etcd-certfile and --etcd-keyfile), \
-      backup jobs and monitoring. If etcd has no --cert-file, replace --auto-tls with one. Then set \
+      backup jobs and monitoring. Replace any --auto-tls with --cert-file and --key-file. Then set \
       --client-cert-auth=true on each etcd member, and --trusted-ca-file to the CA that signed \
       these certificates (/etc/kubernetes/pki/etcd/ca.crt with kubeadm). In a configuration file, \
       both belong below client-transport-security.

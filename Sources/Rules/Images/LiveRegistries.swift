@@ -18,7 +18,7 @@ extension Images {
         Use the registry where the project publishes the image today, and check that it has your version.
         """),
     aliases: ["docker-pkg-github-com-registry", "KSV-0032..KSV-0035"],
-    needs: [.manifests],
+    needs: [.manifests], traits: [.runningPods],
     examples: """
       # passes
       -- Deployment --

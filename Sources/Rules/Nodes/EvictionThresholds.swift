@@ -52,6 +52,14 @@ extension Nodes {
     further: """
       # not assessed
       w-1$ kubelet --config=/var/lib/kubelet/config.yaml
+      # fails: without a configuration file, there are no defaults
+      w-1$ ↓kubelet --kubeconfig=/etc/kubernetes/kubelet.conf
+      -- Node w-1 --
+      status.nodeInfo.kubeletVersion: v1.34.1
+      # passes
+      w-1$ kubelet --kubeconfig=/etc/kubernetes/kubelet.conf
+      -- Node w-1 --
+      status.nodeInfo.kubeletVersion: v1.25.3
       # fails: an empty map replaces the defaults, too
       -- KubeletConfiguration --
       maxPods: 110
@@ -87,7 +95,7 @@ extension Nodes {
   ) { kubelet, cluster in
     judge("eviction-hard", of: kubelet) { option in
       let empty = option.isSet ? nil : emptyThresholds(of: kubelet, cluster)
-      guard option.isSet || empty != nil else { return .passes }
+      guard option.isSet || empty != nil else { return defaultThresholds(of: kubelet, cluster) }
       // The defaults are merged into the file, and then the flag replaces the result.
       let keepsDefaults =
         kubelet["mergeDefaultEvictionSettings"].bool == true && option.origin != .flag
@@ -136,6 +144,25 @@ extension Nodes {
         .mitigated(by: isAsShipped ? "this distribution has none by default" : nil)
         .listing(missing)
     }
+  }
+
+  /// Only loading a configuration file fills in the defaults (kubernetes pull 110263): `kubelet --help`
+  /// names them in 1.25, and no longer in 1.30.
+  private static func defaultThresholds(of kubelet: Component, _ cluster: Cluster) -> Verdict {
+    let minor = kubelet.version?.minor ?? cluster.version?.minor
+    guard kubelet.source != .installer, kubelet.showsCommandLine, !kubelet.options.hasConfigFile,
+      !kubelet["config-dir"].isSet, minor ?? 26 > 25
+    else { return .passes }
+    guard minor ?? 0 >= 30, !kubelet["eviction-soft"].isSet else {
+      return .notAssessed(missing: .other("the thresholds in the kubelet's /configz"))
+    }
+    return .fails(
+      "has no eviction thresholds, because the defaults apply only with --config",
+      fix: Fix(
+        """
+        Check the free disk space first: a node below these values evicts pods immediately. Then set \
+        --eviction-hard='memory.available<100Mi,nodefs.available<10%,nodefs.inodesFree<5%,imagefs.available<15%'.
+        """, .set("eviction-hard")))
   }
 
   /// The place of `evictionHard: {}`, which gets no defaults (cmd/kubelet/app/server.go,

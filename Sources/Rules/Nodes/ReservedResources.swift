@@ -11,14 +11,7 @@ extension Nodes {
       Without reserved resources, pods can use up the CPU and memory that the kubelet and the \
       container runtime need. Under load, the node then becomes NotReady, and all its pods fail.
       """,
-    fix: Fix(
-      """
-      In the KubeletConfiguration, set kubeReserved and systemReserved, for example to {cpu: 100m, \
-      memory: 512Mi}. Drain full nodes first, because pods that no longer fit can be rejected when \
-      the kubelet restarts.
-      """,
-      .set("kube-reserved"),
-      .set("system-reserved")),
+    fix: fixForReserving,
     needs: [.kubelet],
     examples: """
       # passes
@@ -52,7 +45,20 @@ extension Nodes {
         || !(kubelet["reserved-cpus"].value ?? "").isEmpty
       return .fails(
         "reserves no \(hasOthers ? "memory" : "resources") for itself and the system",
-        at: cluster.place(of: option, on: kubelet))
+        at: cluster.place(of: option, on: kubelet),
+        fix: cluster.installer == .kubespray ? fixForReserving.adding(sliceOfKubespray) : nil)
     }
   }
+
+  private static let fixForReserving = Fix(
+    """
+    In the KubeletConfiguration, set kubeReserved and systemReserved, for example to {cpu: 100m, \
+    memory: 512Mi}. Drain full nodes first, because pods that no longer fit can be rejected when \
+    the kubelet restarts.
+    """, .set("kube-reserved"), .set("system-reserved"))
+
+  /// The roles of the runtimes read this variable, but only since 2.27 has it a default for all roles
+  /// (kubespray, `roles/kubespray-defaults`).
+  private static let sliceOfKubespray =
+    "Kubespray 2.21 to 2.26 also needs kube_reserved_cgroups_for_service_slice: kube.slice."
 }

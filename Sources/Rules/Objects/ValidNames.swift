@@ -63,8 +63,11 @@ extension Objects {
         || ["NAME", "PROJECT"].contains(where: (object.name + (object.namespace ?? "")).holds)
           && $0.location.outermost.file.bytes.holds("kpt-set")
     }
+    let awaitsName =
+      object.kind == "Job" && object.metadata["name"] == nil && object.file.origins == nil
+      && object.file.path.lastPiece("/").holds("template")
     return refusals.verdict.mitigated(
-      by: areOpen && !cluster.inputs.deployment.isGitOps
+      by: (areOpen || awaitsName) && !cluster.inputs.deployment.isGitOps
         ? "it may be filled in before it is applied" : nil)
   }
 
