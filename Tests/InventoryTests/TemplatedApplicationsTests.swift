@@ -22,29 +22,6 @@ import YAML
     #expect(read(Self.chart + files).clusters == ["": ["a-one"]])
   }
 
-  @Test(arguments: [
-    ("pullRequest: {github: {owner: acme, repo: shop}}", "web", ["a"]),
-    ("list: {elements: [{number: 1}]}", "web", ["a", "a-pr"]),
-    ("pullRequest: {github: {owner: acme, repo: shop}}", "api", ["a-pr", "b"]),
-  ])
-  func aPreviewOfADeployedFolderIsNotJudged(_ generator: String, _ path: String, _ names: [String])
-  {
-    let previews = """
-      apiVersion: argoproj.io/v1alpha1
-      kind: ApplicationSet
-      metadata: {name: previews}
-      spec:
-        generators: [{\(generator)}]
-        template: {spec: {source: {path: web, kustomize: {nameSuffix: -pr}}}}
-      """
-    let files: [(String, String)] = [
-      ("apps.yaml", Self.application("shop", path) + "\n---\n" + previews),
-      ("web/kustomization.yaml", "resources: [a.yaml]"), ("web/a.yaml", Self.map("a")),
-      ("api/kustomization.yaml", "resources: [b.yaml]"), ("api/b.yaml", Self.map("b")),
-    ]
-    #expect(read(files).clusters[""]?.sorted() == names)
-  }
-
   @Test func aChartDoesNotDeployTheFoldersOfOtherEnvironments() {
     let files = ["templates", "maps/dev", "maps/prod"].map {
       ("sets/\($0)/a.yaml", Self.map(String($0.lastPiece("/"))))

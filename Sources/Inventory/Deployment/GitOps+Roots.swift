@@ -261,7 +261,7 @@ extension GitOps {
         }
         && !(step.taken.isEmpty && step.folders.isEmpty)
     }
-    for step in steps where !isPreviewOfOthers(step) {
+    for step in steps {
       if !isReplaced(step) {
         root.root.files += step.files.filter { files.insert(ObjectIdentifier($0)).inserted }
       }

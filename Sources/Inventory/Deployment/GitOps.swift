@@ -18,8 +18,6 @@ final class GitOps {
     var isByHand = false
     /// Whether its controller creates its objects again when they are deleted.
     var restoresObjects = false
-    /// Whether an ApplicationSet deploys it once for each open pull request.
-    var isPreview = false
     var next: [String] = []
     /// What the Applications deploy, where it is a chart of them.
     var paths: [ChartTarget] = []
@@ -83,7 +81,6 @@ final class GitOps {
 
   /// Finds the folders that scripts and instructions apply, or from which they apply a file.
   let applied: () -> Set<String>
-  lazy var foldersBesidePreviews = findFoldersBesidePreviews()
   lazy var endsOfArgoPaths = findEndsOfArgoPaths()
 
   init(
@@ -238,7 +235,7 @@ final class GitOps {
       // A template takes work even if it yields nothing.
       let templates = step.files.count { $0.bytes.holds("resourcesTemplate:") }
       yielded[folder, default: 0] += step.gitOpsObjects.count + templates * 200
-      (step.restoresObjects, step.isPreview) = (object.restoresObjects, object.makesPreviews)
+      step.restoresObjects = object.restoresObjects
       // The templates of a chart have conditions, and Helm applies no other folder but `crds`.
       let isChart = tree.hasFile(folder + "/Chart.yaml") && object.detectsTool
       for file in step.files

@@ -36,17 +36,6 @@ extension GitOpsObject {
     return !lines.isEmpty && lines.allSatisfy { $0.hasSuffix(": true") }
   }
 
-  /// Whether it makes Applications only for open pull requests.
-  var makesPreviews: Bool {
-    let generators = object.spec["generators"].items
-    return !generators.isEmpty
-      && generators.allSatisfy { generator in
-        ([generator] + generator["matrix"]["generators"].items).contains {
-          $0["pullRequest"] != nil
-        }
-      }
-  }
-
   private var gitGenerators: [Node] {
     let generators = object.spec["generators"].items
     let inner = generators.flatMap { ($0["matrix"] ?? $0["merge"])["generators"].items }
@@ -112,17 +101,6 @@ extension GitOpsObject {
   var detectsTool: Bool {
     !kustomizesAll
       && object.argoSources.allSatisfy { $0["directory"] == nil && $0["plugin"] == nil }
-  }
-}
-
-extension GitOps {
-  /// Whether it is a short-lived copy of a folder that is judged where it is deployed for good.
-  func isPreviewOfOthers(_ step: Step) -> Bool {
-    step.isPreview && !step.folders.isEmpty && step.folders.isSubset(of: foldersBesidePreviews)
-  }
-
-  func findFoldersBesidePreviews() -> Set<String> {
-    Set(steps.values.filter { !$0.isPreview && !$0.isByHand }.flatMap(\.folders))
   }
 }
 
