@@ -33,6 +33,12 @@ import Testing
     """,
     """
     \(caller)
+      - {name: BASE_URL, value: "http://api"}
+      - {name: ⟨BASE_¦⟩PORT, value: "8080"}
+      - {name: BASE_TRANSPORT, value: sse}
+    """,
+    """
+    \(caller)
       - {name: Api__Url, value: "http://api"}
       - {name: ⟨Api¦Db⟩__Port, value: "8080"}
     """,
@@ -49,6 +55,28 @@ import Testing
     spec:
       chart: {spec: {chart: ingress-nginx, sourceRef: {kind: HelmRepository, name: charts}}}
       values: {controller: {ingressClassResource: {name: ⟨inner¦outer⟩}}}
+    """,
+    """
+    storage/shared-volumes
+    -- Deployment --
+    spec.replicas: 2
+    spec.template.spec.volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+    spec.template.spec.containers: [{name: a, volumeMounts: [{name: data, mountPath: /data}]}]
+    -- volumes.yaml --
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    metadata: {name: data, namespace: shop}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: slow}
+    ---
+    apiVersion: v1
+    kind: PersistentVolume
+    metadata: {name: nas}
+    spec: {storageClassName: ⟨slow¦other⟩, nfs: {server: 192.0.2.1, path: /data}}
+    """,
+    """
+    objects/mounted-volumes
+    -- Pod agent --
+    spec.containers: [{name: a, volumeMounts: [{name: ⟨workspace¦cache⟩-volume, mountPath: /a}]}]
     """,
     """
     network/listening-addresses

@@ -38,14 +38,14 @@ public struct Headline: Sendable {
       return ["For cdk8s, run: cdk8s synth --stdout | kready audit -"]
     }
     let generators = [".ts", ".jsonnet", ".cue", ".dhall", ".nix"]
-    if inputs.unrecognised.contains(where: { generators.contains(where: $0.path.hasSuffix) }) {
-      return ["If a program generates the manifests, pipe its output to kready audit -"]
-    }
-    if inputs.unrecognised.count > 3 { return [] }
+    let hint =
+      inputs.unrecognised.contains { generators.contains(where: $0.path.hasSuffix) }
+      ? ["If a program generates the manifests, pipe its output to kready audit -"] : []
+    if inputs.unrecognised.count > 3 { return hint }
     let isExplained = inputs.isOfTerraform
     return inputs.unrecognised.filter { !isExplained || !$0.path.hasSuffix(".tf") }.map {
       visible("Skipped \($0.path.shownPath): \($0.reason).")
-    }
+    } + hint
   }
 
   /// The headlines: one for each of the first two critical or high problems, or a general one.

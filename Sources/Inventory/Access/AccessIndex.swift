@@ -151,7 +151,12 @@ extension AccessFacts {
 
   /// The rule with which a role impersonates a user or group that the input binds to cluster-admin.
   public func impersonationOfAdministrators(by role: Role) -> (rule: PolicyRule, grant: String)? {
-    for rule in role.rules where rule.allows("impersonate") {
+    let rules = role.rules.filter { $0.allows("impersonate") }
+    // The API server refuses a group without a user.
+    guard rules.contains(where: { $0.covers("users") || $0.covers("serviceaccounts") }) else {
+      return nil
+    }
+    for rule in rules {
       let administrators = cluster.cache.administrators.value {
         let bindings = cluster.bindings.filter {
           $0.isClusterWide && $0.roleName == "cluster-admin"

@@ -12,11 +12,22 @@ extension BackupFacts {
     guard let template = schedule.spec["template"], !BackupCoverage.selectsLabels(template),
       BackupCoverage.takesClaims(template), schedule.spec["paused"]?.bool != true
     else { return nil }
+    // A file-system backup begins with the pod.
+    let filters = ["excludedResources", "excludedNamespaceScopedResources"]
+    let lists = ["includedResources", "includedNamespaceScopedResources"]
+    func namesPods(_ field: String) -> Bool {
+      template[field].items.contains { ["pods", "pod", "*"].contains($0.text) }
+    }
+    guard !filters.contains(where: namesPods),
+      lists.allSatisfy({ template[$0].items.isEmpty || namesPods($0) })
+    else { return nil }
     let requests = cluster.cache.fileBackupRequests.value {
       var seen: Set<String> = []
       return cluster.workloads.compactMap { workload in
         guard let node = workload.template.annotations.node["backup.velero.io/backup-volumes"],
-          node.text?.isEmpty == false, seen.insert(workload.namespace ?? "").inserted
+          node.text?.isEmpty == false,
+          workload.template.labels["velero.io/exclude-from-backup"] != "true",
+          seen.insert(workload.namespace ?? "").inserted
         else { return nil }
         return (workload.namespace ?? "", node)
       }

@@ -67,6 +67,7 @@ final class AnswerCache: Sendable {
   let missingAccounts = Once<Set<String>>()
   let unbound = Once<[String: Workload]>()
   let showsStartOfFlux = Once<Bool>()
+  let freeVolumes = Once<[String: [Object]]>()
   let reservedVolumes = Once<[String: [Object]]>()
   let hasOneDestination = Once<Bool>()
   let mixesDestinations = Once<Bool>()

@@ -117,11 +117,35 @@ extension Cluster {
     }[claim.name]?.first { $0.spec["claimRef"]["namespace"]?.text == claim.namespace }
     let volume = (bound ?? reserved)?.spec
     if volume["nfs"].given != nil || volume["azureFile"].given != nil { return true }
+    if volume == nil, claim.spec["volumeName"].given == nil,
+      offersOnlyNFS(className?.text, to: claim)
+    {
+      return true
+    }
     let name = (volume["csi"]["driver"] ?? driver)?.text ?? ""
-    return ["file.csi.azure.com", "kubernetes.io/azure-file"].contains(name)
+    // The last is the name in the manifests of the nfs-client provisioner.
+    return ["file.csi.azure.com", "kubernetes.io/azure-file", "fuseim.pri/ifs"].contains(name)
       || name.pieces(atAnyOf: "-./").contains {
         ["nfs", "smb", "azurefile", "efs", "filestore", "juicefs"].contains($0)
       }
+  }
+
+  /// Whether the volumes that a claim can bind to are on NFS: the free ones of its class, or those of a chart.
+  private func offersOnlyNFS(_ className: String?, to claim: Object) -> Bool {
+    let free = cache.freeVolumes.value {
+      Dictionary(
+        grouping: objects("PersistentVolume", group: "").filter { $0.spec["claimRef"].given == nil }
+      ) { $0.spec["storageClassName"]?.text ?? "" }
+    }
+    let selector = LabelSelector(claim.spec["selector"])
+    let own = className.flatMap { free[$0] } ?? []
+    let fitting = own.count > 200 ? [] : own.filter { selector?.matches($0.labels) != false }
+    if !fitting.isEmpty { return fitting.allSatisfy { $0.spec["nfs"].given != nil } }
+    return releases(ofChart: "nfs-subdir-external-provisioner").contains { release in
+      let made = release.values["storageClass"]
+      return className == nil
+        ? made["defaultClass"].node?.bool == true : made["name"].text == className
+    }
   }
 
   /// Another workload that needs the claim on a node of its own, if nothing keeps the two together.

@@ -118,7 +118,8 @@ public struct PluginPolicy: Sendable {
 
   fileprivate var mayAllowDNS: Bool {
     parts.flatMap { $0.spec["egress"].items }.contains { rule in
-      let ports = rule["toPorts"].items.flatMap { $0["ports"].items }
+      let lists = object.kind == Self.ofEKS ? [rule] : rule["toPorts"].items
+      let ports = lists.flatMap { $0["ports"].items }
       return rule["toEntities"].items.map(\.text) != ["kube-apiserver"]
         && (ports.isEmpty || ports.contains { $0["port"]?.text == "53" || $0["endPort"] != nil })
     }

@@ -110,7 +110,8 @@ extension TrafficFacts {
 
   /// What `API_BASE_URL`, `Api__Url` and `API_PORT` have in common.
   private static func stem(_ name: String) -> [Substring] {
-    name.lowercased().pieces("_").dropLast().filter { $0 != "base" }
+    let words = name.lowercased().pieces("_").dropLast()
+    return Array(words.dropLast(words.count > 1 && words.last == "base" ? 1 : 0))
   }
 
   private func calls(of container: Container, in workload: Workload) -> [ServiceCall] {
@@ -119,7 +120,7 @@ extension TrafficFacts {
     let all = cluster.variables(of: container, in: workload).all
     for one in all where one.name.hasSuffix("PORT") { variables[one.name] = one.value }
     let withPorts = Set(
-      all.filter { $0.name.lowercased().hasSuffix("port") }.map { Self.stem($0.name) })
+      all.filter { $0.name.lastPiece("_").lowercased() == "port" }.map { Self.stem($0.name) })
     let arguments = container.arguments
     var named: [(String, Node?)] =
       all.map { ($0.name, $0.value) }

@@ -43,6 +43,11 @@ extension Backup {
       spec.template: {includedNamespaces: [bank]}
       -- Deployment --
       spec.template.metadata.annotations: {backup.velero.io/backup-volumes: data}
+      # not applicable, complete: the schedule leaves out pods
+      -- Schedule --
+      spec.template: {excludedResources: [pods]}
+      -- Deployment --
+      spec.template.metadata.annotations: {backup.velero.io/backup-volumes: data}
       # fails: the chart has no agent by default
       -- Schedule --
       spec.template: {defaultVolumesToFsBackup: ↓true}

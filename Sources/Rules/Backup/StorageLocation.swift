@@ -66,7 +66,10 @@ extension Backup {
     let chosen =
       requested == nil
       ? locations.first { $0.spec["default"]?.bool == true }
-        ?? locations.first { $0.name == "default" } ?? (listed.isEmpty ? locations.first : nil)
+        ?? locations.first { $0.name == "default" }
+        ?? locations.first {
+          listed.isEmpty && (cluster.isWhole || $0.spec["accessMode"]?.text != "ReadOnly")
+        }
       : locations.first { $0.name == requested?.text }
     guard let chosen else {
 

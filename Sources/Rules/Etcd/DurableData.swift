@@ -80,6 +80,11 @@ extension Etcd {
       -- hosts/etcd-1/etc/systemd/system/etcd.service --
       [Service]
       ExecStart=/usr/bin/docker run --rm -v /data:/data quay.io/coreos/etcd:v3.6.5 etcd --name=a --data-dir=/data
+      # passes: only the health check runs in a container
+      -- hosts/etcd-1/etc/systemd/system/etcd.service --
+      [Service]
+      ExecStart=/usr/bin/etcd --name=a --data-dir=/data
+      ExecStartPost=/usr/bin/docker run --rm quay.io/coreos/etcd:v3.6.5 etcdctl endpoint health
       # not applicable: the directory is not known
       etcd-1$ etcd --name=etcd-1
       # passes: each of two members in one pod has its own volume
@@ -156,8 +161,10 @@ extension Etcd {
   /// Whether a unit starts it in a new container each time, and mounts nothing there.
   private static func runsWithoutVolumes(_ process: Component) -> Bool {
     let file = process.location.file
-    return process.source == .unit
-      && ["docker run", "podman run"].contains(where: file.holdsUncommented)
+    guard process.source == .unit else { return false }
+    let before = String(decoding: file.bytes.prefix(process.location.offset), as: UTF8.self)
+    let command = before.pieces(around: "ExecStart=").last ?? ""
+    return ["docker run", "podman run"].contains(where: command.holds)
       && [" --rm", "docker rm", "podman rm"].contains(where: file.holdsUncommented)
       && !["-v", "--mount", "$"].contains(where: file.holdsUncommented)
   }
@@ -187,12 +194,12 @@ extension Etcd {
 }
 
 extension SystemFile.Line {
-  /// Whether this line of fstab mounts a folder of the path at boot. `UUID=…` counts as two words.
+  /// Whether this line of fstab mounts a folder of the path. `UUID=…` counts as two words.
   fileprivate func mount(of path: String) -> (point: Substring, type: Substring)? {
     let fields = words.dropFirst(words[0].allSatisfy(\.isUppercase) ? 2 : 1)
     guard let point = fields.first, let type = fields.dropFirst().first, point.hasPrefix("/"),
       path.isInside(point.hasSuffix("/") ? String(point) : point + "/"),
-      !fields.contains(where: { $0.holds("noauto") })
+      !fields.contains(where: { $0.holds("noauto") }) || type != "tmpfs"
     else { return nil }
     return (point, type)
   }

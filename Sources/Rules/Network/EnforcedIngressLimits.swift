@@ -118,7 +118,7 @@ extension Network {
     return Verdict.fails(
       "has \(limit.key), but ingress-nginx reads only nginx.\(limit.key)", at: limit.keyLocation,
       fix:
-        "Check that the restriction still admits all clients that need access. Then put nginx. in front of each annotation that begins with ingress.kubernetes.io/.",
+        "Check that the restriction still admits all clients that need access. Then put nginx. in front of its annotations, including any auth-secret. Do not rename the others, such as rewrite-target: they would take effect too.",
       whateverValue: true
     ).mitigated(by: ingress.isForStaff ? "its load balancer seems to be internal" : nil)
       .mitigated(by: subject.mayBeGuarded ? "something in front of it may restrict access" : nil)
@@ -173,6 +173,9 @@ extension Network {
     let readsOwnPrefix =
       words.contains("/nginx-ingress-controller")
       && !words.contains { $0.holds("annotations-prefix") }
+      && !cluster.releases(ofChart: "ingress-nginx").contains {
+        $0.values[path: "controller.extraArgs.annotations-prefix"].node != nil
+      }
     let mayBeGuarded = cluster.mayGuardAllRoutes
     let usual = cluster.ingressClasses.first(where: isDefaultClass)
     return ingresses.map {

@@ -258,6 +258,7 @@ extension Network {
   /// Whether its class is named for nginx, and nothing says that this is the controller of F5.
   private static func hasClassOfNginx(_ ingress: Object, in cluster: Cluster) -> Bool {
     ingress.ingressClass.holds("nginx")
+      && !["f5", "plus"].contains(where: ingress.ingressClass.holds)
       && !ingress.annotations.pairs.contains { $0.key.hasPrefix("nginx.org/") }
       && !cluster.objects("IngressClass", named: ingress.ingressClass).contains {
         $0.spec["controller"]?.text?.hasPrefix("nginx.org/") == true

@@ -86,7 +86,8 @@ extension Network {
     let isAlone = workload.template.running.count == 1
     guard isAlone || isOnlyLoginProxy(subject), !workload.template.hostNetwork,
       // The proxy that Consul injects forwards to 127.0.0.1 (consul-k8s, `LocalServiceAddress`).
-      workload.template.annotations["consul.hashicorp.com/connect-inject"] != "true",
+      workload.template.annotations["consul.hashicorp.com/connect-inject"] != "true"
+        || cluster.outsideSource(of: workload) != nil,
       !cluster.placement.objects("Sidecar", beside: workload.object).contains(where: {
         $0.spec["ingress"] != nil
       })

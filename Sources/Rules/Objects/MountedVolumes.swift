@@ -64,7 +64,9 @@ extension Objects {
     var places: [Location] = []
     for mount in mounts + devices {
       if let name = mount["name"], let text = name.text, !names.contains(text),
-        !isTemplate(text), !text.isEmpty
+        !isTemplate(text), !text.isEmpty,
+        // The Kubernetes plugin of Jenkins adds this volume to the pods of its agents.
+        workload.kind != "Pod" || text != "workspace-volume"
       {
         details.append("volume " + text)
         places.append(name.location)

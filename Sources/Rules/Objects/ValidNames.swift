@@ -64,7 +64,8 @@ extension Objects {
           && $0.location.outermost.file.bytes.holds("kpt-set")
     }
     let awaitsName =
-      object.kind == "Job" && object.metadata["name"] == nil && object.file.origins == nil
+      object.kind == "Job" && object.metadata["name"] == nil
+      && object.metadata["generateName"] == nil && object.file.origins == nil
       && object.file.path.lastPiece("/").holds("template")
     return refusals.verdict.mitigated(
       by: (areOpen || awaitsName) && !cluster.inputs.deployment.isGitOps

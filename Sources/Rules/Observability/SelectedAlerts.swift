@@ -42,6 +42,11 @@ extension Observability {
       # passes
       -- Prometheus metrics/main --
       spec: {ruleSelector: {}, ruleNamespaceSelector: {}}
+      # not assessed: VMAlert may load the rules
+      -- Prometheus monitoring/main --
+      spec: {replicas: 2}
+      -- vmalert.yaml --
+      {apiVersion: operator.victoriametrics.com/v1beta1, kind: VMAlert, metadata: {name: main}}
       # not applicable: Prometheus is not in the input
       # fails: by default, the chart selects the label of its release
       -- release.yaml --

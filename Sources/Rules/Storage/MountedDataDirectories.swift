@@ -176,6 +176,7 @@ extension Storage {
     guard let image = container.image, let declared = declaredVolume(of: image),
       workload.isReplicated,
       container.node["command"].given == nil || container.startsDatabaseServer,
+      !container.rests,
       !cluster.isForDevelopment(workload.object)
     else { return .notApplicable }
     let lasting = workload.lastingVolumes.map(\.text)
