@@ -106,8 +106,10 @@ enum ComponentReader {
       let isCutOff =
         !hasFlags && invocation.program == .kubeAPIServer
         && unit.entries.contains { $0.key.hasPrefix("--") }
+      // This is the unit of the package. Without the drop-in of kubeadm, a kubelet joins no cluster.
+      let isBare = invocation.program == .kubelet && invocation.words.isEmpty
       let lacksArguments =
-        isCutOff || unit.lacksWords(with: assignments) && (lacksFile || !hasFlags)
+        isCutOff || isBare || unit.lacksWords(with: assignments) && (lacksFile || !hasFlags)
         || lacksFile && invocation.program == .etcd || invocation.takesWordsFromShell(inUnit: true)
       let lacksOnlyValues: Bool =
         unit.environmentFiles.isEmpty

@@ -117,8 +117,9 @@ extension Cluster {
     }[claim.name]?.first { $0.spec["claimRef"]["namespace"]?.text == claim.namespace }
     let volume = (bound ?? reserved)?.spec
     if volume["nfs"].given != nil || volume["azureFile"].given != nil { return true }
+    // An empty name asks for a volume without a class.
     if volume == nil, claim.spec["volumeName"].given == nil,
-      offersOnlyNFS(className?.text, to: claim)
+      offersOnlyNFS(className?.text ?? claim.spec["storageClassName"]?.string, to: claim)
     {
       return true
     }

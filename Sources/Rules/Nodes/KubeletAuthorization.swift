@@ -30,6 +30,10 @@ extension Nodes {
       authorization.mode: ↓AlwaysAllow
       """,
     further: """
+      # not assessed: the drop-in with the flags is missing
+      -- hosts/w-1/usr/lib/systemd/system/kubelet.service --
+      [Service]
+      ExecStart=/usr/bin/kubelet
       # passes
       -- KubeletConfiguration --
       # fails
