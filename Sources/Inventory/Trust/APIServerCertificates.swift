@@ -47,6 +47,12 @@ extension TrustFacts {
       add(endpoint.text ?? "", at: endpoint.location)
     }
     for kubeconfig in cluster.kubeconfigs where kubeconfig.isOfThisCluster {
+      // kubeadm writes the host's own address into these, which may be unknown without its manifests.
+      if kubeconfig.isOfControlPlane, let host = kubeconfig.host,
+        cluster.host(named: host)?.component(.kubeAPIServer) == nil
+      {
+        continue
+      }
       for cluster in kubeconfig.clusters
       where cluster.server.hasPrefix("https://") && !cluster.hasServerName
         && !isOfOneHost(cluster.server)

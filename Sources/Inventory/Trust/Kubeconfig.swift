@@ -105,6 +105,11 @@ public struct Kubeconfig: Sendable {
     return clusters.count == 1 ? clusters.first : nil
   }
 
+  /// Whether it has a name that kubeadm uses only on the hosts of the control plane.
+  public var isOfControlPlane: Bool {
+    fileName == "scheduler.conf" || fileName == "controller-manager.conf"
+  }
+
   /// The user in use: that of the current context, else the only one.
   public var user: User? {
     if let current { return users.first { $0.name == current.user } }

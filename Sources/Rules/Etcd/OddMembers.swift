@@ -1,3 +1,4 @@
+import Flags
 import Inventory
 
 extension Etcd {
@@ -23,6 +24,16 @@ extension Etcd {
       etcd-4=https://etcd-4:2380
       """,
     further: """
+      # not assessed: d may have replaced a
+      -- hosts/d/etc/kubernetes/manifests/etcd.yaml --
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: etcd}
+      spec:
+        containers:
+        - image: registry.k8s.io/etcd:3.6.14-0
+          command: [etcd, --name=d, --initial-cluster-state=existing,
+            "--initial-cluster=a=https://a:2380,b=https://b:2380,c=https://c:2380,d=https://d:2380"]
       # fails
       etcd-1$ etcd --name=etcd-1 ↓--initial-cluster=\
       etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380,etcd-3=https://etcd-3:2380,\
@@ -36,6 +47,16 @@ extension Etcd {
     let count = etcd.voters.count
     if count < 3 { return .notApplicable }
     if count % 2 == 1 { return .passes }
+    // kubeadm join writes down the members of that moment, which include those that it replaces.
+    let hasJoined = etcd.voters.contains {
+      $0.component?.source == .staticPod
+        && $0.component?["initial-cluster-state"].value == "existing"
+    }
+    if hasJoined, !etcd.lists.contains(where: \.isAuthoritative),
+      etcd.voters.contains(where: { $0.component == nil })
+    {
+      return .notAssessed(missing: .etcdctl("member list"))
+    }
     return .fails(
       "has \(count) voting members, which tolerate no more failures than \(count - 1)",
       at: etcd.fullestList?.location)

@@ -63,6 +63,13 @@ extension HA {
   ) { server, cluster in
     let holders = cluster.addressHolders
     guard !holders.isEmpty else { return .notApplicable }
+    // Where the manifest of the scheduler is missing, others may be too.
+    let schedulers = Set(cluster.components(.kubeScheduler).map(\.host))
+    if !schedulers.isEmpty, !schedulers.contains(server.host),
+      holders.values.contains(where: { !$0.contains(server.host) })
+    {
+      return .notAssessed(missing: .flags(of: .kubeScheduler))
+    }
     for (program, hosts) in holders.sorted(by: { $0.key < $1.key })
     where !hosts.contains(server.host) {
       return .fails(

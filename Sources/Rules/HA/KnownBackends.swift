@@ -98,7 +98,9 @@ extension HA {
       }
       // The files of one host do not show the API servers of the others.
       let isKnown = cluster.controlPlaneHosts.contains { $0.addresses.contains(backend.host) }
-      if isKnown || (hosts.count == 1 && !cluster.tellsOfEveryControlPlaneHost) {
+      if isKnown || cluster.hasSignsOfMoreHosts
+        || (hosts.count == 1 && !cluster.tellsOfEveryControlPlaneHost)
+      {
         isPartial = true
         continue
       }

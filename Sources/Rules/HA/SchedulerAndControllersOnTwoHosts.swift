@@ -27,6 +27,11 @@ extension HA {
       cp-{1..3}$ kube-controller-manager --v=2
       """,
     further: """
+      # not assessed: kubeadm writes the manifests on each host
+      cp-1$ kube-scheduler --v=2
+      cp-1$ kube-controller-manager --v=2
+      -- kubeadm.yaml --
+      {apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration}
       # not assessed
       # not applicable: a single API server
       -- no cp-{1..3}$ kube-apiserver --
@@ -42,6 +47,12 @@ extension HA {
       return .notAssessed(missing: .flags(of: leading.program))
     }
     if hosts > 1 || leading.runsAsWorkload { return .passes }
+    // kubeadm writes all three manifests, so of the other hosts only that of the API server was copied.
+    if cluster.installer == .kubeadm, !cluster.isWhole,
+      [.kubeScheduler, .kubeControllerManager].allSatisfy({ cluster.instances(of: $0) == 1 })
+    {
+      return .notAssessed(missing: .flags(of: leading.program))
+    }
     return .fails("runs on only 1 host, but the API server runs on \(servers)")
   }
 }

@@ -34,9 +34,12 @@ extension Nodes {
   ) { kubelet, cluster in
     guard
       let line = cluster.kernelSetting(
-        ["net.ipv4.ip_forward", "net.ipv4.conf.all.forwarding"], on: kubelet.host)
+        ["net.ipv4.ip_forward", "net/ipv4/ip_forward", "net.ipv4.conf.all.forwarding"],
+        on: kubelet.host)
     else { return .notApplicable }
-    return line.words[1] == "0"
-      ? .fails("runs on a host with \(line.words[0]) = 0", at: line.location) : .passes
+    guard line.words[1] == "0" else { return .passes }
+    // k3s, `pkg/agent/syssetup`. Reloading the parameters turns it off again.
+    return .fails("runs on a host with \(line.words[0]) = 0", at: line.location).mitigated(
+      by: cluster.installer == .k3s ? "k3s turns it on at each start" : nil)
   }
 }

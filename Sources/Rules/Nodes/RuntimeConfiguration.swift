@@ -32,6 +32,16 @@ extension Nodes {
       ↓SystemdCgroup = false
       """,
     further: """
+      # passes: a collected file lacks the end of the list
+      -- hosts/w-1/etc/containerd/config.toml --
+      disabled_plugins = [
+      [plugins."io.containerd.grpc.v1.cri"]
+      # not applicable: the file is that of Docker
+      -- no w-1$ kubelet --
+      -- hosts/w-1/etc/rancher/k3s/config.yaml --
+      server: https://api.example:6443
+      -- hosts/w-1/etc/containerd/config.toml --
+      disabled_plugins = ["cri"]
       # fails
       -- Node w-1 --
       status.nodeInfo: {containerRuntimeVersion: "containerd://2.1.4"}
@@ -63,7 +73,9 @@ extension Nodes {
   ) { kubelet, cluster in
     if let failure = otherRuntime(of: kubelet, in: cluster) { return failure.listing(["socket"]) }
     guard let file = cluster.systemFile(at: "/etc/containerd/config.toml", on: kubelet.host),
-      kubelet["container-runtime-endpoint"].value?.holds("/run/containerd/") == true
+      kubelet["container-runtime-endpoint"].value?.holds("/run/containerd/") == true,
+      // k3s and RKE2 start their own containerd, whose configuration is in their data directory.
+      kubelet["container-runtime-endpoint"].isSet || ![.k3s, .rke2].contains(cluster.installer)
     else { return .notApplicable }
     var faults = Faults()
     if let line = repeatedLine(in: file) {
@@ -88,6 +100,8 @@ extension Nodes {
         return faults.verdict
           ?? .notAssessed(missing: .other("a manual review of the files that containerd imports"))
       }
+      // A collected file lacks the line that ends the list.
+      if line.words[0].hasPrefix("[") { listsDisabled = false }
       listsDisabled = listsDisabled || words.first == "disabled_plugins"
       defer { if line.words.last?.hasSuffix("]") == true { listsDisabled = false } }
       if listsDisabled, words.contains(where: { $0.lastPiece(".") == "cri" }) {

@@ -32,6 +32,15 @@ extension RBAC {
       users: [{name: node, user: {client-certificate-data: <client-only.crt>}}]
       """,
     further: """
+      # not applicable: the scheduler's file shows that it is a control-plane host
+      -- hosts/w-1/etc/kubernetes/admin.conf --
+      apiVersion: v1
+      kind: Config
+      users: [{name: admin, user: {client-certificate-data: <administrator.crt>}}]
+      -- hosts/w-1/etc/kubernetes/scheduler.conf --
+      apiVersion: v1
+      kind: Config
+      users: [{name: scheduler, user: {}}]
       # not applicable: kubeadm writes it on each control-plane host
       -- hosts/cp-1/etc/kubernetes/admin.conf --
       apiVersion: v1
@@ -43,7 +52,8 @@ extension RBAC {
     // Where no control-plane host is known, any host could be one.
     guard let host = kubeconfig.host.flatMap(cluster.host(named:)), !host.isControlPlane,
       host.component(.kubelet) != nil, host.component(.etcd) == nil,
-      !cluster.controlPlaneHosts.isEmpty
+      !cluster.controlPlaneHosts.isEmpty,
+      !cluster.kubeconfigs.contains(where: { $0.host == host.name && $0.isOfControlPlane })
     else { return .notApplicable }
     var faults = Faults()
     for user in kubeconfig.users {
