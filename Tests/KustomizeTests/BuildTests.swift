@@ -91,6 +91,17 @@ struct BuildTests {
   }
 
   /// As kustomize 5.5.0 does.
+  @Test(arguments: [("annotations", true), ("labels", nil)])
+  func onlyTheKeyOfAnAnnotationMayRepeat(field: String, hasLast: Bool?) {
+    let tree = TextTree([
+      "kustomization.yaml": "resources: [a.yaml]",
+      "a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, \(field): {a: b, a: c}}\n",
+    ])
+    let build = try? Builder(tree).build("/top")
+    #expect(build.map { String(decoding: $0.text, as: UTF8.self).contains("a: c") } == hasLast)
+  }
+
+  /// As kustomize 5.5.0 does.
   @Test(arguments: ["patches: [{path: p.yaml}]", "patchesStrategicMerge: [p.yaml]"])
   func ofPatchesWithoutASeparatorTheFirstCounts(_ list: String) throws {
     let head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"

@@ -29,15 +29,22 @@ enum Manifest {
     if let error = stream.errors.first {
       throw BuildError("is not valid YAML: \(error.message)", at: error.location)
     }
+    var ofAnnotations: Set<Location?> = []
+    for document in stream.documents where !stream.duplicateKeys.isEmpty {
+      ofAnnotations.insert(document["metadata"]?.keyLocation("annotations"))
+      for entry in document["metadata"]["annotations"].entries {
+        ofAnnotations.insert(entry.keyLocation)
+      }
+    }
+    // A key may stand more than twice.
+    for repeated in stream.duplicateKeys.reversed() where ofAnnotations.contains(repeated.second) {
+      ofAnnotations.insert(repeated.first)
+    }
     // Kubernetes takes `on` and `yes` for one key, kustomize does not.
     for repeated in stream.duplicateKeys where written(repeated.first) == written(repeated.second) {
       if places.contains(repeated.second) { continue }
       // kustomize reads the annotations of an object into a map, and writes them back, before it checks.
-      if repeated.key == "annotations",
-        stream.documents.contains(where: {
-          $0["metadata"]?.keyLocation("annotations") == repeated.second
-        })
-      {
+      if ofAnnotations.contains(repeated.first) || ofAnnotations.contains(repeated.second) {
         continue
       }
       throw BuildError("has a duplicate key: \(repeated.key)", at: repeated.second)

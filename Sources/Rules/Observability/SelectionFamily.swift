@@ -28,7 +28,7 @@ extension Observability {
         && ["prometheus", "monitoring"].contains(where: name.holds)
         && !["crds", "exporter", "adapter", "pushgateway"].contains(where: name.holds)
     }
-    if hasChart || cluster.mayInstall(["kube-prometheus-stack"]) || cluster.hasOtherReaders {
+    if hasChart || cluster.mayInstall(["kube-prometheus-stack", "kube-prometheus"]) {
       return .notAssessed(missing: .other("the Prometheus chart's objects"))
     }
     let loader = loaders.first
@@ -133,18 +133,14 @@ extension Cluster {
 
   /// Whether another program may read rules and monitors, or Flux may add labels to them.
   fileprivate var hasOtherPrometheus: Bool {
-    hasOtherReaders || mixesDestinations
-      || objects("Kustomization").contains { $0.spec["commonMetadata"]["labels"]["release"] != nil }
-  }
-
-  /// Whether a program besides Prometheus itself may load rules and monitors.
-  fileprivate var hasOtherReaders: Bool {
     let readers = [
       "kube-prometheus", "prometheus-operator", "rancher-monitoring", "victoria-metrics-k8s-stack",
       "victoria-metrics-operator", "alloy", "k8s-monitoring", "opentelemetry-kube-stack",
       "opentelemetry-target-allocator", "grafana-agent-operator",
     ]
-    return mayInstall(readers) || !objects("VMAlert").isEmpty
+    if mayInstall(readers) { return true }
+    return mixesDestinations || !objects("VMAlert").isEmpty
+      || objects("Kustomization").contains { $0.spec["commonMetadata"]["labels"]["release"] != nil }
   }
 
   var monitorObjects: [Object] { objects("ServiceMonitor") + objects("PodMonitor") }
