@@ -288,6 +288,7 @@ public enum NodeAgent: Sendable {
       .monitor,
       [
         "node-problem-detector", "cadvisor", "falco", "falco-no-driver", "tetragon",
+        "aquasec/tracee",
         "datadog/agent", "datadoghq/agent",
         "sysdig/agent", "newrelic/infrastructure", "newrelic/nrsysmond", "ebpf-exporter",
         "inspektor-gadget", "parca-agent", "beyla", "collector-rhel8", "arc-harden-runner",

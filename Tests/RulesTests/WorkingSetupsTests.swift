@@ -71,12 +71,15 @@ import Testing
     apiVersion: v1
     kind: PersistentVolume
     metadata: {name: nas}
-    spec: {storageClassName: ⟨slow¦other⟩, nfs: {server: 192.0.2.1, path: /data}}
+    spec:
+      storageClassName: slow
+      accessModes: [⟨ReadWriteOnce¦ReadWriteMany⟩]
+      nfs: {server: 192.0.2.1, path: /data}
     """,
     """
     objects/mounted-volumes
     -- Pod agent --
-    spec.containers: [{name: a, volumeMounts: [{name: ⟨workspace¦cache⟩-volume, mountPath: /a}]}]
+    spec.containers: [{name: a, volumeMounts: [{name: workspace-volume, mountPath: /⟨jenkins¦a⟩}]}]
     """,
     """
     network/listening-addresses

@@ -151,12 +151,8 @@ extension AccessFacts {
 
   /// The rule with which a role impersonates a user or group that the input binds to cluster-admin.
   public func impersonationOfAdministrators(by role: Role) -> (rule: PolicyRule, grant: String)? {
-    let rules = role.rules.filter { $0.allows("impersonate") }
-    // The API server refuses a group without a user.
-    guard rules.contains(where: { $0.covers("users") || $0.covers("serviceaccounts") }) else {
-      return nil
-    }
-    for rule in rules {
+    // A request also has to name a user, but the right to that may come from another role, such as edit.
+    for rule in role.rules where rule.allows("impersonate") {
       let administrators = cluster.cache.administrators.value {
         let bindings = cluster.bindings.filter {
           $0.isClusterWide && $0.roleName == "cluster-admin"

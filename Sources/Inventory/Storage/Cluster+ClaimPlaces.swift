@@ -134,14 +134,23 @@ extension Cluster {
   /// Whether the volumes that a claim can bind to are on NFS: the free ones of its class, or those of a chart.
   private func offersOnlyNFS(_ className: String?, to claim: Object) -> Bool {
     let free = cache.freeVolumes.value {
-      Dictionary(
-        grouping: objects("PersistentVolume", group: "").filter { $0.spec["claimRef"].given == nil }
-      ) { $0.spec["storageClassName"]?.text ?? "" }
+      let taken = Set(objects("PersistentVolumeClaim").map { $0.spec["volumeName"]?.text })
+      let volumes = objects("PersistentVolume", group: "").filter {
+        $0.spec["claimRef"].given == nil && !taken.contains($0.name)
+      }
+      return Dictionary(grouping: volumes) { $0.spec["storageClassName"]?.text ?? "" }
     }
     let selector = LabelSelector(claim.spec["selector"])
     let own = className.flatMap { free[$0] } ?? []
-    let fitting = own.count > 200 ? [] : own.filter { selector?.matches($0.labels) != false }
+    let size = Quantity(claim.spec["resources"]["requests"]["storage"]) ?? .zero
+    let fitting = (own.count > 200 ? [] : own).filter { volume in
+      let modes = volume.spec["accessModes"].items.map(\.text)
+      return selector?.matches(volume.labels) != false
+        && Quantity(volume.spec["capacity"]["storage"]) ?? size >= size
+        && claim.spec["accessModes"].items.allSatisfy { modes.contains($0.text) }
+    }
     if !fitting.isEmpty { return fitting.allSatisfy { $0.spec["nfs"].given != nil } }
+    if storageClass(named: className, for: claim) != nil { return false }
     return releases(ofChart: "nfs-subdir-external-provisioner").contains { release in
       let made = release.values["storageClass"]
       return className == nil

@@ -120,7 +120,8 @@ extension TrafficFacts {
     let all = cluster.variables(of: container, in: workload).all
     for one in all where one.name.hasSuffix("PORT") { variables[one.name] = one.value }
     let withPorts = Set(
-      all.filter { $0.name.lastPiece("_").lowercased() == "port" }.map { Self.stem($0.name) })
+      all.filter { $0.name.lastPiece("_").lowercased() == "port" || $0.name.hasSuffix("Port") }.map
+      { Self.stem($0.name) })
     let arguments = container.arguments
     var named: [(String, Node?)] =
       all.map { ($0.name, $0.value) }

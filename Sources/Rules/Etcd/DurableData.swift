@@ -199,7 +199,7 @@ extension SystemFile.Line {
     let fields = words.dropFirst(words[0].allSatisfy(\.isUppercase) ? 2 : 1)
     guard let point = fields.first, let type = fields.dropFirst().first, point.hasPrefix("/"),
       path.isInside(point.hasSuffix("/") ? String(point) : point + "/"),
-      !fields.contains(where: { $0.holds("noauto") }) || type != "tmpfs"
+      !fields.contains(where: { $0.holds("noauto") && !$0.holds("x-systemd.automount") })
     else { return nil }
     return (point, type)
   }

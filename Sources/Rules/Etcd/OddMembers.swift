@@ -43,7 +43,7 @@ extension Etcd {
       --initial-cluster=etcd-1=https://etcd-1:2380,etcd-2=https://etcd-2:2380
       """,
     judging: \.etcdClusters
-  ) { etcd, _ in
+  ) { etcd, cluster in
     let count = etcd.voters.count
     if count < 3 { return .notApplicable }
     if count % 2 == 1 { return .passes }
@@ -53,7 +53,9 @@ extension Etcd {
         && $0.component?["initial-cluster-state"].value == "existing"
     }
     if hasJoined, !etcd.lists.contains(where: \.isAuthoritative),
-      etcd.voters.contains(where: { $0.component == nil })
+      etcd.voters.contains(where: {
+        $0.component == nil && cluster.host(named: $0.name)?.node == nil
+      })
     {
       return .notAssessed(missing: .etcdctl("member list"))
     }

@@ -65,7 +65,7 @@ extension HA {
     guard !holders.isEmpty else { return .notApplicable }
     // Where the manifest of the scheduler is missing, others may be too.
     let schedulers = Set(cluster.components(.kubeScheduler).map(\.host))
-    if !schedulers.isEmpty, !schedulers.contains(server.host),
+    if server.isFromFolderOfHost, !schedulers.isEmpty, !schedulers.contains(server.host),
       holders.values.contains(where: { !$0.contains(server.host) })
     {
       return .notAssessed(missing: .flags(of: .kubeScheduler))

@@ -83,6 +83,11 @@ extension HA {
     var isPartial = false
     var unknownName: String?
     var reached: Set<String> = []
+    // The hosts of which etcd tells account for as many unknown addresses.
+    let addresses = Set(hosts.flatMap(\.addresses))
+    let strangers = balancer.backends.count { !addresses.contains($0.host) }
+    let mayBeUnseen =
+      cluster.hasSignsOfMoreHosts && hosts.count + strangers <= cluster.etcd.main?.voters.count ?? 0
     for backend in balancer.backends {
       let own = hosts.filter {
         $0.addresses.contains(backend.host) || mayBeOneHost($0.name, backend.host)
@@ -98,7 +103,7 @@ extension HA {
       }
       // The files of one host do not show the API servers of the others.
       let isKnown = cluster.controlPlaneHosts.contains { $0.addresses.contains(backend.host) }
-      if isKnown || cluster.hasSignsOfMoreHosts
+      if isKnown || mayBeUnseen
         || (hosts.count == 1 && !cluster.tellsOfEveryControlPlaneHost)
       {
         isPartial = true

@@ -49,6 +49,7 @@ extension HA {
     if hosts > 1 || leading.runsAsWorkload { return .passes }
     // kubeadm writes all three manifests, so of the other hosts only that of the API server was copied.
     if cluster.installer == .kubeadm, !cluster.isWhole,
+      cluster.apiServers.allSatisfy(\.isFromFolderOfHost),
       [.kubeScheduler, .kubeControllerManager].allSatisfy({ cluster.instances(of: $0) == 1 })
     {
       return .notAssessed(missing: .flags(of: leading.program))

@@ -27,6 +27,10 @@ extension Input {
     judging: \.objectFields
   ) { fields, _ in
     guard let doubts = fields.doubts else { return .notApplicable }
-    return doubts.first.map { .fails($0.message, at: $0.location) } ?? .passes
+    // The fork perfectra1n/volsync has this mover.
+    let isOfVolSync = fields.object.group == "volsync.backube"
+    return doubts.first { !isOfVolSync || $0.name != "kopia" }.map {
+      .fails($0.message, at: $0.location)
+    } ?? .passes
   }
 }

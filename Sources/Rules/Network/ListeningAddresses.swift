@@ -87,7 +87,7 @@ extension Network {
     guard isAlone || isOnlyLoginProxy(subject), !workload.template.hostNetwork,
       // The proxy that Consul injects forwards to 127.0.0.1 (consul-k8s, `LocalServiceAddress`).
       workload.template.annotations["consul.hashicorp.com/connect-inject"] != "true"
-        || cluster.outsideSource(of: workload) != nil,
+        || cluster.outsideSource(of: workload)?.kind == "Service",
       !cluster.placement.objects("Sidecar", beside: workload.object).contains(where: {
         $0.spec["ingress"] != nil
       })

@@ -76,6 +76,7 @@ extension Nodes {
       kubelet["container-runtime-endpoint"].value?.holds("/run/containerd/") == true,
       // k3s and RKE2 start their own containerd, whose configuration is in their data directory.
       kubelet["container-runtime-endpoint"].isSet || ![.k3s, .rke2].contains(cluster.installer)
+        || kubelet.location.file.holdsUncommented("/run/containerd/containerd.sock")
     else { return .notApplicable }
     var faults = Faults()
     if let line = repeatedLine(in: file) {

@@ -67,6 +67,7 @@ extension Objects {
         !isTemplate(text), !text.isEmpty,
         // The Kubernetes plugin of Jenkins adds this volume to the pods of its agents.
         workload.kind != "Pod" || text != "workspace-volume"
+          || workload.object.metadata["name"] != nil && !workload.object.file.bytes.holds("jenkins")
       {
         details.append("volume " + text)
         places.append(name.location)

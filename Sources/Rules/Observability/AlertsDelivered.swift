@@ -219,12 +219,11 @@ extension Observability {
     {
       return .notApplicable
     }
-    let place =
-      configuration.isEmbedded
-      ? nil
-      : receivers.first.map { name in
-        name["name"]?.location ?? name.location
-      }
+    if configuration.object.isChartRelease, cluster.valuesContain(kind: "AlertmanagerConfig") {
+      return .notAssessed(missing: .other("the rendered chart"))
+    }
+    let first = configuration.isEmbedded ? nil : receivers.first
+    let place = (first["name"] ?? first)?.location
     return .fails("has no receiver that sends notifications", at: place)
   }
 

@@ -31,6 +31,13 @@ extension Observability {
     if hasChart || cluster.mayInstall(["kube-prometheus-stack", "kube-prometheus"]) {
       return .notAssessed(missing: .other("the Prometheus chart's objects"))
     }
+    let hasAlloy = cluster.releases(ofChart: "alloy").contains {
+      !$0.showsAllValues
+        || $0.documents.contains { $0.location.file.bytes.holds(".rules.kubernetes") }
+    }
+    if field == "rule", hasAlloy || !cluster.objects("VMAlert").isEmpty {
+      return .notAssessed(missing: .other("the rules that VMAlert or Alloy loads"))
+    }
     let loader = loaders.first
     let selector = loader?.spec["\(field)Selector"]
     return .fails(

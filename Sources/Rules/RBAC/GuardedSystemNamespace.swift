@@ -164,7 +164,7 @@ extension RBAC {
   /// `cluster-admins`, but neither `non-admins` nor `sales-administration`.
   static func namesAdministrators(_ name: String) -> Bool {
     let name = name.lowercased()
-    return name.holds("admin")
+    return (name.holds("admin") || ["superuser", "superusers"].contains(name.lastPiece(":")))
       && !["non-admin", "nonadmin", "administration", "readonly", "read-only"].contains(
         where: name.holds)
   }

@@ -53,7 +53,8 @@ extension RBAC {
     guard let host = kubeconfig.host.flatMap(cluster.host(named:)), !host.isControlPlane,
       host.component(.kubelet) != nil, host.component(.etcd) == nil,
       !cluster.controlPlaneHosts.isEmpty,
-      !cluster.kubeconfigs.contains(where: { $0.host == host.name && $0.isOfControlPlane })
+      host.node != nil
+        || !cluster.kubeconfigs.contains(where: { $0.host == host.name && $0.isOfControlPlane })
     else { return .notApplicable }
     var faults = Faults()
     for user in kubeconfig.users {
