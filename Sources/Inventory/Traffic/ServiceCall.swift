@@ -108,6 +108,10 @@ extension TrafficFacts {
     workload.template.containers.flatMap { calls(of: $0, in: workload) }
   }
 
+  private static func namesPort(_ name: String) -> Bool {
+    name.lastPiece("_").lowercased() == "port" || name.hasSuffix("Port")
+  }
+
   /// What `API_BASE_URL`, `Api__Url` and `API_PORT` have in common.
   private static func stem(_ name: String) -> [Substring] {
     let words = name.lowercased().pieces("_").dropLast()
@@ -119,9 +123,8 @@ extension TrafficFacts {
     var variables: [String: Node] = [:]
     let all = cluster.variables(of: container, in: workload).all
     for one in all where one.name.hasSuffix("PORT") { variables[one.name] = one.value }
-    let withPorts = Set(
-      all.filter { $0.name.lastPiece("_").lowercased() == "port" || $0.name.hasSuffix("Port") }.map
-      { Self.stem($0.name) })
+    // Few containers have a URL without a port.
+    lazy var withPorts = Set(all.map(\.name).filter(Self.namesPort).map(Self.stem))
     let arguments = container.arguments
     var named: [(String, Node?)] =
       all.map { ($0.name, $0.value) }

@@ -194,11 +194,11 @@ extension Etcd {
 }
 
 extension SystemFile.Line {
-  /// Whether this line of fstab mounts a folder of the path. `UUID=…` counts as two words.
+  /// What this line of fstab mounts at or above the path. `UUID=…` counts as two words.
   fileprivate func mount(of path: String) -> (point: Substring, type: Substring)? {
     let fields = words.dropFirst(words[0].allSatisfy(\.isUppercase) ? 2 : 1)
     guard let point = fields.first, let type = fields.dropFirst().first, point.hasPrefix("/"),
-      path.isInside(point.hasSuffix("/") ? String(point) : point + "/"),
+      path.isInside(String(point)),
       !fields.contains(where: { $0.holds("noauto") && !$0.holds("x-systemd.automount") })
     else { return nil }
     return (point, type)

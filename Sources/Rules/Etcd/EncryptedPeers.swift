@@ -64,14 +64,10 @@ extension Etcd {
   /// The peer port takes Raft messages from anyone, and before etcd 3.6 also the requests of clients
   /// (server/embed/etcd.go, `servePeers`).
   private static func openPeerPort(of member: EtcdMember) -> Verdict? {
-    guard let option = member.component?["listen-peer-urls"], option.isSet,
-      let url = option.list.first(where: {
-        $0.hasPrefix("http://") && Endpoint($0)?.isLoopback == false
-      })
-    else { return nil }
+    guard let url = member.component?.openPeerURL("http") else { return nil }
     // The flags of a first member do not name those that have joined later.
     return .fails(
-      "accepts writes from anyone on its peer port \(url)", at: option.location,
+      "accepts writes from anyone on its peer port \(url.text)", at: url.location,
       fix: """
         Run etcdctl member list. Only if it shows no other member, set --listen-peer-urls to \
         http://127.0.0.1:2380, and restart etcd. Otherwise, move the members to TLS one at a time \

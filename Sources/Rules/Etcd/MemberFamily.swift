@@ -63,6 +63,14 @@ extension Component {
     return nil
   }
 
+  /// The first URL with the scheme on which it listens for peers outside its host.
+  func openPeerURL(_ scheme: String) -> (text: String, location: Location)? {
+    let option = self["listen-peer-urls"]
+    guard option.isSet else { return nil }
+    return option.list.first { $0.hasPrefix(scheme + "://") && Endpoint($0)?.isLoopback == false }
+      .map { ($0, option.location) }
+  }
+
   /// Whether any listener uses TLS, including those on the loopback address.
   func listensWithTLS(_ name: String) -> Bool {
     self[name].list.contains { Endpoint($0)?.scheme == "https" }

@@ -64,17 +64,12 @@ extension Etcd {
 
   /// The table of connections has no row for the peer port of a single member.
   private static func unguardedPeerPort(of process: Component) -> Verdict {
-    let option = process["listen-peer-urls"]
     let isGuarded =
       process.names("peer-cert-file")
       ? process.names("peer-trusted-ca-file") || !process.showsAllSettings
       : process["peer-auto-tls"].bool != true
-    guard !isGuarded, option.isSet,
-      let url = option.list.first(where: {
-        $0.hasPrefix("https://") && Endpoint($0)?.isLoopback == false
-      })
-    else { return .notApplicable }
+    guard !isGuarded, let url = process.openPeerURL("https") else { return .notApplicable }
     return .fails(
-      "does not authenticate those who connect to its peer port \(url)", at: option.location)
+      "does not authenticate those who connect to its peer port \(url.text)", at: url.location)
   }
 }

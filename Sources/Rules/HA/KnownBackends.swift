@@ -83,7 +83,7 @@ extension HA {
     var isPartial = false
     var unknownName: String?
     var reached: Set<String> = []
-    // The hosts of which etcd tells account for as many unknown addresses.
+    // Each etcd member whose host is not in the input can explain one unknown address.
     let addresses = Set(hosts.flatMap(\.addresses))
     let strangers = balancer.backends.count { !addresses.contains($0.host) }
     let mayBeUnseen =
