@@ -23,11 +23,7 @@ public struct Audit: Sendable {
     public var isDump = false
     /// Why the inputs show too little for a verdict, as a sentence; nil if they show enough.
     public var gap: String?
-    @inlinable public var inputs: Inputs {
-      get { boxedInputs.value }
-      set { boxedInputs = Box(newValue) }
-    }
-    @usableFromInline var boxedInputs: Box<Inputs>
+    @Boxed public var inputs: Inputs
     /// The folder or file that was named, if it was one.
     public var root: String?
     public var hosts: [String] = []
@@ -42,12 +38,11 @@ public struct Audit: Sendable {
 
     public init(now: Timestamp, inputs: Inputs) {
       self.now = now
-      boxedInputs = Box(inputs)
+      self.inputs = inputs
     }
   }
 
-  @inlinable public var context: Context { boxedContext.value }
-  @usableFromInline let boxedContext: Box<Context>
+  @Boxed public private(set) var context: Context
   public let gate: Gate
   /// The outcomes of the rules, in the order of the catalog.
   public let outcomes: [RuleResult]
@@ -82,7 +77,7 @@ public struct Audit: Sendable {
     context: Context, gate: Gate, areas: [(id: String, title: String)], outcomes: [RuleResult],
     findings: [Finding], checklists: [ChecklistResult], statements: [Statement] = []
   ) {
-    boxedContext = Box(context)
+    _context = Boxed(wrappedValue: context)
     self.gate = gate
     self.outcomes = outcomes
     self.findings = findings
