@@ -33,6 +33,26 @@ import Testing
     #expect(read.etcdClusters.flatMap(\.lists).isEmpty)
   }
 
+  /// If b is in the list of a, b did not join last, and `old` may still be a member.
+  @Test(arguments: [("a,old", ["a", "b"]), ("a,b,old", ["a", "b", "old"])])
+  func theMemberThatJoinedLastHasTheLatestList(_ first: String, _ members: [String]) throws {
+    let files = [("a", first), ("b", "a,b")].map { name, list in
+      let urls = list.split(separator: ",").map { "\($0)=https://\($0):2380" }
+      let pod = """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: etcd}
+        spec:
+          containers:
+          - image: registry.k8s.io/etcd:3.6.14-0
+            command: [etcd, --name=\(name), --initial-cluster-state=existing,
+              "--initial-cluster=\(urls.joined(separator: ","))"]
+        """
+      return ("hosts/\(name)/etc/kubernetes/manifests/etcd.yaml", pod)
+    }
+    #expect(try cluster(files).etcdClusters.first?.members.map(\.name) == members)
+  }
+
   @Test func theListOfAFlagIsOne() throws {
     let read = try cluster([
       (

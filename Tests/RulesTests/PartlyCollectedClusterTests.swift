@@ -69,6 +69,30 @@ import Text
         kind: KubeControllerManagerConfig
         extendedArguments: {v: ["2"]}
 
+    ha/known-etcd-servers partial
+    e-1$ etcd --name=e-1 --initial-cluster=e-1=https://10.1.0.1:2380,e-2=https://10.1.0.2:2380 \
+    --advertise-client-urls=https://10.⟨0¦1⟩.0.1:2379
+    cp-1$ kube-apiserver --etcd-servers=https://10.0.0.1:2379,https://10.0.0.2:2379
+
+    ha/known-backends partial
+    cp-{1..2}$ kube-apiserver --advertise-address=10.0.#.11
+    cp-{1..2}$ etcd --name=cp-# --initial-cluster=cp-1=https://cp-1:2380,cp-2=https://cp-2:2380⟨,cp-3=https://cp-3:2380¦⟩
+    -- lb/haproxy.cfg --
+    listen api
+      bind *:6443
+      server cp-1 10.0.1.11:6443 check
+      server cp-2 10.0.2.11:6443 check
+      server cp-3 10.0.3.11:6443 check
+
+    nodes/ip-forwarding mitigated
+    -- hosts/w-1/etc/sysctl.d/60-hardening.conf --
+    net.ipv4.ip_forward = 0
+    -- hosts/w-1/etc/systemd/system/⟨k3s.service --
+    [Service]
+    ExecStart=/usr/local/bin/k3s server¦kubelet.service --
+    [Service]
+    ExecStart=/usr/bin/kubelet --v=2⟩
+
     ha/three-control-plane-hosts partial
     cp-1$ kube-apiserver --secure-port=6443
     cp-2$ kube-apiserver --apiserver-count=⟨3¦2⟩

@@ -168,6 +168,23 @@ enum EtcdAssembler {
     return !host.hasSuffix(".svc") && !host.contains(".svc.")
   }
 
+  /// kubeadm join writes down the members of that moment. If one list is of the member that joined last,
+  /// those that only the other lists name have been removed since.
+  private static func latest(of lists: [EtcdCluster.MemberList], _ processes: [Component])
+    -> [EtcdCluster.MemberList]
+  {
+    guard processes.allSatisfy({ $0.source == .staticPod }) else { return lists }
+    let names = processes.map { $0["name"].value }
+    let whole = lists.filter { list in
+      names.allSatisfy { name in list.members.contains { $0.name == name } }
+    }
+    guard whole.count == 1, let last = processes.first(where: { $0.host == whole[0].host }),
+      last["initial-cluster-state"].value == "existing"
+    else { return lists }
+    let name = last["name"].value
+    return lists.count { $0.members.contains { $0.name == name } } == 1 ? whole : lists
+  }
+
   private static func members(
     _ processes: [Component], _ lists: [EtcdCluster.MemberList], _ hosts: [Host],
     _ seen: [EtcdObservation]
@@ -179,7 +196,7 @@ enum EtcdAssembler {
     var order: [String] = []
     var urls: [String: [String]] = [:]
     var places: [String: Location] = [:]
-    for list in truth.isEmpty ? lists : truth {
+    for list in truth.isEmpty ? latest(of: lists, processes) : truth {
       for (name, url) in list.members {
         let key = name.isEmpty ? url : name
         if urls[key] == nil { order.append(key) }

@@ -53,6 +53,13 @@ extension HA {
     }
     let members = etcd.voters.map { (name: $0.name, addresses: cluster.addresses(of: $0)) }
     guard members.allSatisfy({ !$0.addresses.isEmpty }) else { return .notApplicable }
+    // Where peers have a network of their own, the list does not show where clients connect.
+    if etcd.voters.contains(where: \.hasPeerNetwork),
+      etcd.voters.contains(where: { $0.component == nil }),
+      endpoints.count >= members.count
+    {
+      return .notAssessed(missing: .flags(of: .etcd))
+    }
     let own = cluster.host(named: server.host)
     let isBeside = endpoints.contains { own?.addresses.contains($0.host) == true }
     let missing = members.filter { member in
@@ -86,6 +93,15 @@ extension EtcdCluster.MemberList {
   /// Whether the list comes from etcd itself, and not from one of its clients.
   fileprivate var isOfEtcd: Bool {
     isAuthoritative || title.hasPrefix("initial-cluster")
+  }
+}
+
+extension EtcdMember {
+  /// Whether it advertises only other addresses to its clients than to its peers.
+  fileprivate var hasPeerNetwork: Bool {
+    let urls = (component?["advertise-client-urls"].list ?? []).compactMap { Endpoint($0) }
+    let clients = urls.filter { !$0.isLoopback && IPAddress($0.host) != nil }.map(\.host)
+    return !clients.isEmpty && !peerURLs.contains { clients.contains(Endpoint($0)?.host ?? "") }
   }
 }
 
