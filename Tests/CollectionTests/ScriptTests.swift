@@ -35,7 +35,8 @@ import Testing
       "config.toml": "auth = \"canary\"\nSystemdCgroup = false\n",
       "crontab":
         "0 * * * * root P=canary /opt/etcd-backup.sh canary >> /log/etcd.log\n1 * * * * root curl canary\n",
-      "fstab": "//a /b cifs pw=canary 0 0\n/swap none swap sw 0 0\n",
+      "fstab": "//a /b cifs pw=canary 0 0\n/swap none swap sw 0 0\n"
+        + "tmpfs\t/var/lib/etcd tmpfs size=1g\n# a /canary b\ntmpfs /c tmpfs noauto\n",
     ]
     for (name, text) in files { try sandbox.write(text, "answers/\(name)") }
     var text = try #require(Script.all.last?.text.components(separatedBy: "\ncollect_host\n").first)
@@ -49,7 +50,7 @@ import Testing
       Set(try sandbox.files(in: "out").values) == [
         "vrrp_script up {\nscript curl\nweight -2\n}\n\nscript other\n",
         "\nSystemdCgroup = false\n", "/opt/etcd-backup.sh\n\n",
-        "\n/swap none swap sw 0 0\n",
+        "none /b cifs\n/swap none swap sw 0 0\nnone /var/lib/etcd tmpfs\n\n\n",
       ])
   }
 

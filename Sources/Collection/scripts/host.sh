@@ -115,11 +115,17 @@ copy_system_settings() {
     t
     s/.*//' /etc/crontab /etc/cron.*/* /var/spool/cron/root /var/spool/cron/crontabs/root
   # Swap in fstab does no harm if something turns it off at boot.
+  swap=b
   for unit in /etc/systemd/system/swap.target /etc/systemd/system/*.swap; do
-    [ ! -L "$unit" ] || return 0
+    [ ! -L "$unit" ] || swap='s/.*//'
   done
-  grep -rqs swapoff /etc/cron* /var/spool/cron /etc/systemd/system /etc/rc.local ||
-    copy_parts '/[[:space:]]swap[[:space:]]/!s/.*//' /etc/fstab
+  ! grep -rqs swapoff /etc/cron* /var/spool/cron /etc/systemd/system /etc/rc.local || swap='s/.*//'
+  # Of other mounts, only the place and the type.
+  copy_parts "/[[:space:]]swap[[:space:]]/$swap"'
+    /noauto/{/x-systemd.automount/!s/.*//;}
+    /^[[:space:]]*[^#[:space:]]+[[:space:]]+\//!s/.*//
+    s/^[[:space:]]*[^[:space:]]+[[:space:]]+([^[:space:]]+)[[:space:]]+([^[:space:]]+).*/none \1 \2/' \
+    /etc/fstab
 }
 
 # Copies a file that something names, if it is of Kubernetes or etcd.
