@@ -85,7 +85,7 @@ public enum NodeAgent: Sendable {
     }
     // A job that saves etcd snapshots reads the certificates on its host and writes files there.
     let isSnapshot = workload.namespace == "kube-system" && workload.kind == "CronJob"
-    if isSnapshot, uses(["etcd", "etcdctl", "etcdutl"]) { return .controlPlane }
+    if isSnapshot, uses(["etcd", "etcdctl", "etcdutl", "etcd-defrag"]) { return .controlPlane }
     if workload.kind == "CronJob", savesEtcd(workload) { return .controlPlane }
     // kube-bench reads files and processes of the node.
     if !workload.isLongRunning, uses(["kube-bench"]) { return .monitor }

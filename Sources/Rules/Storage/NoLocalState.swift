@@ -234,6 +234,9 @@ extension Storage {
         : nil, leading: second
     )
     .mitigated(by: isOfOperator ? "it holds only monitoring data" : nil)
+    .mitigated(
+      by: workload.runs(["act_runner", "gitlab-runner", "actions-runner"])
+        ? "a CI runner keeps only its cache and registration there" : nil)
   }
 
   /// Whether each of several replicas has a database beside its application.
