@@ -10,6 +10,7 @@ extension Cluster {
       return false
     }
     if hasHostWithoutMember(of: etcd) || hasMoreEndpointsThanMembers(etcd) { return true }
+    if talosMachinesWithAddress > etcd.voters.count { return true }
     if etcd.lists.isEmpty, joinsUnseenServer || findsPeersElsewhere(etcd) { return true }
     return etcd.voters.count == 1 && (mayBeFirstOfSeveral(etcd) || isOneNamedMachine)
   }

@@ -10,7 +10,11 @@ enum Kops: InstallerFacts {
   static let document = "the Cluster (kops edit cluster)"
   static let marks = InstallerMarks(
     groups: ["kops.k8s.io"], documents: [InstallerDocuments.nodeup: "a nodeup configuration"],
-    nodeKeys: ["kops.k8s.io/"], images: ["etcdadm/etcd-manager", "kops/"],
+    nodeKeys: ["kops.k8s.io/"],
+    images: [
+      "etcdadm/etcd-manager", "kops/kops-", "kops/dns-controller", "kops/kube-", "kops/channels",
+      "kops/etcd",
+    ],
     values: ["/srv/kubernetes/kube-apiserver/", "/srv/kubernetes/server.cert"],
     paths: ["/kubernetes/kops-controller/"])
 
@@ -237,7 +241,7 @@ extension Kops {
   }
 
   /// nodeup writes a configuration file; authentication is as its defaults have it.
-  static func kubelet(at location: Location) -> InstallerArguments {
+  static func kubelet(_ version: Version?, at location: Location) -> InstallerArguments {
     var arguments = InstallerArguments(at: location)
     arguments.set([
       "anonymous-auth": "false", "authentication-token-webhook": "true",
@@ -247,6 +251,13 @@ extension Kops {
       "tls-cert-file": "/srv/kubernetes/kubelet-server.crt",
       "tls-private-key-file": "/srv/kubernetes/kubelet-server.key",
     ])
+    guard let version, version < Version(major: 1, minor: 23) else { return arguments }
+    // kops writes the file since 1.23. Before, the flags have their open defaults, but a newer kops
+    // may have set up the cluster (nodeup/pkg/model/kubelet.go).
+    arguments.set(["anonymous-auth": "$(ANONYMOUS)", "read-only-port": "$(PORT)"])
+    if version < Version(major: 1, minor: 19) {
+      arguments.set(["authorization-mode": "AlwaysAllow", "authentication-token-webhook": "false"])
+    }
     return arguments
   }
 

@@ -188,7 +188,7 @@ enum KopsReader {
     let given = parts.flatMap { part in
       Kops.options(of: .kubelet)?.keyed(in: document(part, .kubelet)) ?? []
     }
-    var arguments = Kops.kubelet(at: location)
+    var arguments = Kops.kubelet(version, at: location)
     // Each gate keeps the place of the last part that sets it.
     var gates: Set<Substring> = []
     for flag in given.reversed() where flag.option == "feature-gates" {

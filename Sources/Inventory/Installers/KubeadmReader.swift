@@ -212,12 +212,17 @@ enum KubeadmReader {
   private static func withNamedFile(_ kubelet: DescribedComponent, among files: [Node])
     -> DescribedComponent
   {
-    guard let path = kubelet.arguments.value(of: "config"), path != "/var/lib/kubelet/config.yaml"
-    else { return kubelet }
-    let document = documents(at: [path], among: files).last { $0.kind == "KubeletConfiguration" }
     var changed = kubelet
+    // kubeadm's unit passes on what this variable holds.
+    if files.contains(where: { $0["content"]?.text?.holds("KUBELET_EXTRA_ARGS=") == true }) {
+      changed.hasAllArguments = false
+    }
+    if kubelet.arguments.value(of: "config-dir") != nil { changed.configFileIsRead = false }
+    guard let path = kubelet.arguments.value(of: "config"), path != "/var/lib/kubelet/config.yaml"
+    else { return changed }
+    let document = documents(at: [path], among: files).last { $0.kind == "KubeletConfiguration" }
     changed.fields = document.map { Flattener.settings(of: $0.node, program: .kubelet) } ?? []
-    changed.configFileIsRead = document != nil
+    changed.configFileIsRead = document != nil && kubelet.arguments.value(of: "config-dir") == nil
     changed.patches = []
     return changed
   }

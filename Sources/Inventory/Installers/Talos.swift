@@ -23,7 +23,24 @@ enum Talos: InstallerFacts {
   }
 
   static func isSplit(_ configurations: [Object]) -> Bool {
-    configurations.contains { isDocument($0) && splitKinds.contains($0.kind) }
+    configurations.contains { object in
+      if isDocument(object) { return splitKinds.contains(object.kind) }
+      // talhelper generates the documents of the version that it is given.
+      guard object.kind == InstallerDocuments.talhelper,
+        let version = object.node["talosVersion"]?.text.flatMap({ Version($0) })
+      else { return false }
+      return version.release >= Version(major: 1, minor: 14)
+    }
+  }
+
+  /// The machine that a hostname stands for; nil for a variable, since that file serves many machines.
+  static func machine(named hostname: Node) -> String? {
+    guard let name = hostname.text else { return nil }
+    // The name of the file stands for one that SOPS has encrypted.
+    if name.hasPrefix("ENC[") {
+      return String(hostname.location.path.lastPiece("/").prefix { $0 != "." })
+    }
+    return hostname.isUnknown || hasPlaceholder(name) ? nil : name
   }
 
   /// It merges the modes, and always passes --encryption-provider-config (control_plane_final.go).

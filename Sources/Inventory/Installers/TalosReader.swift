@@ -222,10 +222,7 @@ enum TalosReader {
       let isPatch = object.node["version"] == nil && common?.node["version"] == nil
       if endpoint == nil, isPatch { return nil }
       let hostname = machine["network"]["hostname"] ?? documents["HostnameConfig"]?["hostname"]
-      // The name of the file stands for one that SOPS has encrypted.
-      let name =
-        hostname?.text?.hasPrefix("ENC[") == true
-        ? String(object.file.path.lastPiece("/").prefix { $0 != "." }) : hostname?.text
+      let name = hostname.flatMap(Talos.machine)
       return Setup(
         machine: machine, cluster: cluster, documents: documents, patches: named,
         host: HostPath.host(of: object.file.path) ?? name,

@@ -152,6 +152,7 @@ kubernetesTalosAPIAccess @28
 nodeAddressSortAlgorithm a
 rbac a
 stableHostname a
+trustdCheckExtKeyUsage a
 :
 content a
 op a
@@ -457,6 +458,7 @@ rbac a
 :
 cpuLimit a
 cpuRequest a
+defaultLoadBalancerScheme a
 enableShield a
 enableWAF a
 enableWAFv2 a
@@ -465,6 +467,7 @@ memoryLimit a
 memoryRequest a
 version a
 :
+cainjectorFeatureGates {a}
 defaultIssuer a
 enabled a
 featureGates {a}
@@ -472,12 +475,14 @@ hostedZoneIDs [a]
 image a
 managed a
 nameservers [a]
+webhookFeatureGates {a}
 :
 enabled a
 hostNetwork a
 kubeAPIBurst a
 kubeAPIQPS a
 managed a
+nodeAllocatableUpdatePeriodSeconds a
 podAnnotations {a}
 version a
 volumeAttachLimit a
@@ -538,10 +543,12 @@ monitor @90
 network @91
 router @92
 :
+awsBinariesLocation a
 awsEBSCSIDriver @85
 azure @86
 disableSecurityGroupIngress a
 elbSecurityGroup a
+gceBinariesLocation a
 gceServiceAccount a
 gceUseStartupScript a
 gcpPDCSIDriver @87
@@ -636,6 +643,7 @@ version a
 address a
 configAdditions {a}
 configOverride a
+env [@63]
 gvisor @98
 installCriCtl a
 installNerdCtl a
@@ -1020,6 +1028,7 @@ master a
 memoryLimit a
 memoryRequest a
 metricsBindAddress a
+nodePortAddresses [a]
 proxyMode a
 :
 authenticationKubeconfig a
@@ -1095,6 +1104,7 @@ imageMaximumGCAge a
 imageMinimumGCAge a
 imagePullProgressDeadline a
 kernelMemcgNotification a
+kubeAPIBurst a
 kubeAPIQPS a
 kubeReserved {a}
 kubeReservedCgroup a
@@ -1109,9 +1119,11 @@ networkPluginMTU a
 networkPluginName a
 nodeLabels {a}
 nodeLeaseDurationSeconds a
+nodeStatusReportFrequency a
 nodeStatusUpdateFrequency a
 nonMasqueradeCIDR a
 nvidiaGPUs a
+packages @101
 podCIDR a
 podInfraContainerImage a
 podManifestPath a
@@ -1151,6 +1163,7 @@ enabled a
 image a
 insecure a
 :
+enableNetworkPolicy a
 env [@63]
 imageName a
 initImageName a
@@ -1338,6 +1351,7 @@ adminNetworkPolicies a
 baselineAdminNetworkPolicies a
 dnsCaching a
 fastPathThreshold a
+image a
 logLevel a
 masquerade @139
 nat64 a
@@ -1414,6 +1428,7 @@ memoryLimit a
 memoryRequest a
 podTerminationGracePeriod a
 prometheusEnable a
+sqsMsgVisibilityTimeoutSeconds a
 taintNode a
 version a
 webhookTemplate a
@@ -1611,6 +1626,7 @@ autoscale a
 autoscalePriority a
 capacityRebalance a
 cloudLabels {a}
+components [a]
 compressUserData a
 containerd @103
 cpuCredits a
@@ -1633,6 +1649,7 @@ maxPrice a
 maxSize a
 minSize a
 mixedInstancesPolicy @173
+nestedVirtualization a
 nodeLabels {a}
 packages [a]
 role a
@@ -1646,6 +1663,7 @@ rootVolumeSize a
 rootVolumeThroughput a
 rootVolumeType a
 securityGroupOverride a
+services [a]
 spotDurationInMinutes a
 subnets [a]
 suspendProcesses [a]
@@ -1670,6 +1688,7 @@ agent-token-file a
 airgap-extra-registry a
 alsologtostderr a
 apiserver-bind-address a
+apiserver-lb-policy a
 apiserver-port a
 bind-address a
 cluster-cidr a
@@ -1730,6 +1749,7 @@ etcd-snapshot-compress a
 etcd-snapshot-dir a
 etcd-snapshot-name a
 etcd-snapshot-reconcile-interval a
+etcd-snapshot-restrictions a
 etcd-snapshot-retention a
 etcd-snapshot-schedule-cron a
 flannel-backend a
@@ -1802,6 +1822,7 @@ agent-token a
 agent-token-file a
 airgap-extra-registry a
 alsologtostderr a
+apiserver-lb-policy a
 audit-policy-file a
 bind-address a
 cloud-controller-manager-extra-env a
@@ -1869,6 +1890,7 @@ etcd-snapshot-compress a
 etcd-snapshot-dir a
 etcd-snapshot-name a
 etcd-snapshot-reconcile-interval a
+etcd-snapshot-restrictions a
 etcd-snapshot-retention a
 etcd-snapshot-schedule-cron a
 helm-controller-arg a

@@ -104,14 +104,15 @@ extension APIServer {
     let isGenerated = cluster.talosConfigurations.contains {
       $0.node["machine"]["token"] != nil
     }
-    guard isGenerated else {
+    guard isGenerated, !cluster.patchesKeyOfTalos else {
       return .notAssessed(missing: .other("the generated machine configuration"))
     }
     return .fails(
       "stores Secrets in plain text: the machine configuration has no encryption key",
       fix: Fix(
         """
-        Create one key for all control-plane nodes with head -c 32 /dev/urandom | base64, and keep a \
+        If the running nodes have a key, keep it: with another one, no Secret can be read. Otherwise, \
+        create one key for all control-plane nodes with head -c 32 /dev/urandom | base64, and keep a \
         copy outside the cluster. Do not change Secrets until every node has it. Then rewrite them: \
         kubectl get secrets -A -o json | kubectl replace -f -.
         """, .set("encryption-provider-config")))

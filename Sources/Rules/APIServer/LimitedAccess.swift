@@ -194,7 +194,12 @@ extension APIServer {
 
   private static func access(ofKops spec: Node?, in cluster: Cluster) -> Verdict {
     let balancer = spec["api"]["loadBalancer"] ?? spec["topology"]["api"]
-    let isInternal = balancer["type"]?.text == "Internal"
+    let types = spec["subnets"].items.map { $0["type"]?.text ?? "" }
+    let isPrivate = types.contains("Private") && Set(types).isSubset(of: ["Private", "Utility"])
+    // With spec.api.dns, clients connect to the hosts themselves.
+    let isInternal =
+      balancer["type"]?.text == "Internal"
+      || isPrivate && balancer == nil && spec["api"]["dns"] != nil
     // In v1alpha3, the list is spec.api.access.
     let access = spec["kubernetesApiAccess"].items + spec["api"]["access"].items
     let open = access.first { !isInternal && $0.text?.hasSuffix("/0") == true }
@@ -207,11 +212,11 @@ extension APIServer {
     case (let open?, nil):
       return .fails("exposes the API server to the internet", at: open.location)
     case (nil, let ssh?):
-      let types = spec["subnets"].items.map { $0["type"]?.text ?? "" }
+      let isInside = spec["topology"]["bastion"]["loadBalancer"]["type"]?.text == "Internal"
       let hasBastion =
         spec["topology"]["bastion"] != nil
         || cluster.configurations("InstanceGroup").contains { $0.spec["role"]?.text == "Bastion" }
-      let isPrivate = types.contains("Private") && Set(types).isSubset(of: ["Private", "Utility"])
+      if isPrivate, isInside { return .passes }
       return .fails("exposes SSH to the internet", at: ssh.location)
         .mitigated(by: isPrivate && !hasBastion ? "its subnets are private, with no bastion" : nil)
     case (nil, nil): return .passes

@@ -6,7 +6,7 @@ extension Input {
     title: "Talos machine configurations have no unknown fields",
     problem: "Talos rejects an unknown field",
     severity: .high,
-    // siderolabs/talos, `checkUnknownKeys` in pkg/machinery/config. kready knows 0.12 to 1.14.
+    // siderolabs/talos, `checkUnknownKeys` in pkg/machinery/config. kready knows 0.12 to 1.15.
     why: """
       Talos rejects a machine configuration or patch with an unknown field, so you cannot use it \
       to add, replace or reconfigure a node.

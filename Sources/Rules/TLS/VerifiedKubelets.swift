@@ -107,8 +107,9 @@ extension TLS {
   /// folder of secrets that the pod mounts.
   private static func fixWithTalos(_ cluster: Cluster) -> Fix {
     // Talos rejects the old section beside the document that replaces it.
+    let isGenerated = cluster.hasTalosDocuments && cluster.talosConfigurations.isEmpty
     func section(_ old: String, _ kind: String) -> String {
-      cluster.configurations(kind).isEmpty ? old : kind
+      isGenerated || !cluster.configurations(kind).isEmpty ? kind : old
     }
     let kubelet = section("machine.kubelet", "KubeletConfig")
     let server = section("cluster.apiServer", "KubeAPIServerConfig")
