@@ -83,7 +83,7 @@ public struct Inputs: Sendable {
   public var copies = CopiedFiles()
   public var secrets = SecretTraits()
   /// What was found out about what runs, and what was left out for it.
-  public var deployment = DeploymentNotes()
+  @Boxed public var deployment = DeploymentNotes()
   /// The places of certificates in a repository to which nothing refers.
   public var unusedCertificates: Set<Location> = []
   /// What shows that the cluster runs at somebody's home, as it reads after "because".
@@ -101,6 +101,8 @@ public struct Inputs: Sendable {
   /// Whether these are the versions of all its clusters that may be for production.
   public var knowsAllTerraformVersions = false
   public internal(set) var terraformEndpoints: [TerraformEndpoint] = []
+  /// Whether Terraform makes access entries of EKS for nodes.
+  public internal(set) var terraformAdmitsNodes = false
   public internal(set) var terraformDefaults = VariableDefaults()
   /// Notices for the report, such as a document that was ignored.
   public var notices: [String] = []

@@ -6,6 +6,8 @@ extension LiteralCredential {
     "disabled", "foo", "bar", "foobar", "barfoo", "redacted", "[redacted]", "optional",
     "required", "todo", "fixme", "unused", "not-used", "not_used", "notused", "ignored", "n/a",
     "noauth", "no-auth", "nopassword", "no-password", "unset",
+    // The choices of Ansible's `update_password`, and GitHub's word for "the user name is the token".
+    "always", "on_create", "x-oauth-basic",
     // The example of snmp_exporter's generator, which its output keeps where nothing uses it.
     "otherpass",
     // The attribute of LDAP that FreeRADIUS names in its module ldap.
@@ -67,7 +69,11 @@ extension LiteralCredential {
       return true
     }
     // Hashes of bcrypt, Argon2, crypt(3) and LDAP are no plain text.
-    if value.utf8.count > 30, startsOfHashes.contains(where: value.hasPrefix) { return true }
+    if value.utf8.count > 30,
+      startsOfHashes.contains(where: value.replacing("$$", with: "$").hasPrefix)
+    {
+      return true
+    }
     if value.hasPrefix("__") && value.hasSuffix("__") { return true }
     if value.hasPrefix("xx"), value.hasSuffix("xx"),
       value.dropFirst(2).dropLast(2).allSatisfy(\.isUppercase)
@@ -117,7 +123,8 @@ extension LiteralCredential {
     // `ci-dummy`; a passphrase has more words, and a generated password has digits.
     if parts.count <= 4, !value.contains(where: \.isNumber),
       parts.contains(where: { $0 == "placeholder" || $0 == "dummy" })
-        || ["wrong-password", "wrong_password"].contains(where: lower.hasSuffix)
+        || ["wrong-password", "wrong_password", "existing-secret", "from-secret"].contains(
+          where: lower.hasSuffix)
     {
       return true
     }
@@ -133,6 +140,8 @@ extension LiteralCredential {
       return true
     }
     let isMasked = Set(value.utf8).count == 1 && "*xX".contains(value.first ?? "-")
+    // Clients of OpenAI's API ask for a key even where the server needs none.
+    if value.hasPrefix("sk-"), Set(value.utf8.dropFirst(3)).count == 1 { return true }
     return isMasked || value.hasSuffix("********")
   }
 

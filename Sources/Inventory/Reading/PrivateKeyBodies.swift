@@ -19,6 +19,9 @@ func privateKeyBody(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
     at += 1
   }
   if !matches(bytes, at, "-----END ") { return cutKeyBody(bytes, first..<at) }
+  // A script may have the first and the last line in two variables.
+  let words = bytes[first..<at].split { !Redaction.isBase64($0) }
+  if isOnlyNamed, words.allSatisfy({ $0.count < 16 }) { return nil }
   // Something may stand in the place of the key.
   let marks: [StaticString] = ["FAKE", "<", "...", "$", "{", "%s", "*", "["]
   let isStandIn = at - first < 64 && marks.contains(where: Array(bytes[first..<at]).holds)

@@ -2,7 +2,8 @@
 enum SecretReference {
   /// Of 1Password, Vault, OpenBao, vals, Traefik, Datadog, Spinnaker, Google Cloud, HolmesGPT and Zigbee2MQTT.
   private static let stores: [StaticString] = [
-    "op://", "vault:", "~vault:", "bao:", "ref+", "urn:k8s:secret:", "%%env_", "encrypted:",
+    "op://", "secret://", "vault:", "~vault:", "bao:", "ref+", "urn:k8s:secret:", "%%env_",
+    "encrypted:",
     "gcp:secretmanager:", "gcp-secret:", "envRef:", "!secret.yaml",
   ]
 

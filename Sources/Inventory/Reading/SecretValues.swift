@@ -81,7 +81,8 @@ extension Redaction {
     objects.filter { $0.kind == "Secret" }.flatMap { object in
       object.node["data"].entries.map(\.value).filter { value in
         guard let text = value.string, !value.isUnknown, !isLabel(text) else { return false }
-        return !Base64.isPadded(text.utf8) && value.looksLikePlaceholder == placeholders
+        let isGap = value.looksLikePlaceholder || SecretReference.namesStore(text)
+        return !Base64.isPadded(text.utf8) && isGap == placeholders
       }.map { content(of: $0.location) }
     }
   }
@@ -203,10 +204,14 @@ extension Redaction {
   private static func isConfigurationWithoutSecrets(_ bytes: [UInt8]) -> Bool {
     let lines = bytes.split(separator: UInt8(ascii: "\n"))
     guard lines.count > 1, textualSecrets(bytes).isEmpty, !bytes.contains(0) else { return false }
-    var list = ""
+    var (list, isInCertificate) = ("", false)
     return lines.allSatisfy { line in
       let text = String(decoding: line, as: UTF8.self)
       let plain = text.drop { $0 == " " || $0 == "\t" || $0 == "-" }
+      if isInCertificate || plain == "BEGIN CERTIFICATE-----" {
+        isInCertificate = !plain.hasPrefix("END ")
+        return !plain.holds(":")
+      }
       if plain.isEmpty || "#;[]{}".contains(plain.first ?? "#") { return true }
       if plain.hasSuffix(":") {
         list = plain.lowercased()

@@ -23,6 +23,7 @@ extension Inputs {
     isAutopilot = clusters.areOfAutopilot
     terraformVersions = clusters.versions
     terraformEndpoints = clusters.endpoints
+    terraformAdmitsNodes = clusters.admitsNodes
     knowsAllTerraformVersions = clusters.knowsAllVersions
     if let project { terraformDefaults = project.defaults }
   }
@@ -38,6 +39,8 @@ private struct TerraformClusters {
   private(set) var knowsAllVersions = true
   /// Whether there are clusters, and all of them are of GKE Autopilot.
   private(set) var areOfAutopilot = false
+  /// Whether nodes join an EKS cluster by access entries.
+  private(set) var admitsNodes = false
 
   init(of project: TerraformProject?, in found: FoundInputs) {
     guard let project else { return }
@@ -49,6 +52,7 @@ private struct TerraformClusters {
     var (count, autopilots) = (0, 0)
     for (use, own) in zip(uses, blocks) {
       for block in own {
+        if block.admitsNodes { admitsNodes = true }
         guard block.isCluster, !hasPlainCluster || !block.callsOtherEKS else {
           if block.mayBeCluster { knowsAllVersions = false }
           continue
@@ -156,6 +160,18 @@ extension Block {
   }
 
   fileprivate var callsEKS: Bool { source.hasSuffix("/eks/aws") || callsOtherEKS }
+
+  /// Whether it makes access entries for nodes, as the module for Karpenter does since its version 20.
+  fileprivate var admitsNodes: Bool {
+    if resourceType == "aws_eks_access_entry" {
+      return self["type"]?.text.hasPrefix("EC2") == true
+    }
+    guard source.hasSuffix("/eks/aws//modules/karpenter") else {
+      return callsEKS && self["authentication_mode"]?.text == "API"
+    }
+    let major = Int((self["version"]?.text ?? "20").drop { !$0.isNumber }.prefix(while: \.isNumber))
+    return major ?? 0 >= 20 && self["create_access_entry"]?.truth != false
+  }
 
   private var callsAKS: Bool { source.lowercased() == "azure/aks/azurerm" }
 

@@ -28,6 +28,7 @@ final class TerraformProject {
   init?(in found: FoundInputs) {
     let signs: [StaticString] = [
       "_cluster\"", "-modules/", "/eks", "/aks/", "\"helm_release\"", "resource \"kube",
+      "_access_entry\"",
     ]
     let own = found.files.filter(Self.isCode)
     guard own.contains(where: { signs.contains(where: $0.bytes.holds) }) else { return nil }

@@ -220,7 +220,7 @@ extension Cluster {
 
   /// Whether something in the input makes EKS access entries, which replace aws-auth.
   fileprivate var hasAccessEntries: Bool {
-    !objects("AccessEntry").isEmpty
+    !objects("AccessEntry").isEmpty || inputs.terraformAdmitsNodes
       || (objects("ClusterConfig") + configurations("ClusterConfig")).contains {
         $0.node["accessConfig"]["accessEntries"] != nil
           || $0.node["accessConfig"]["authenticationMode"]?.text == "API"

@@ -142,7 +142,7 @@ extension RBAC {
     """
 
   /// OpenShift, "Allowing pods to reference images across projects".
-  private static func publishesImages(_ binding: Binding) -> Bool {
+  static func publishesImages(_ binding: Binding) -> Bool {
     !binding.isClusterWide && binding.roleKind == "ClusterRole"
       && ["system:image-puller", "registry-viewer"].contains(binding.roleName)
   }

@@ -207,6 +207,14 @@ extension RBAC {
         by: isOfOneNamespace && !binding.isClusterWide && binding.object.namespace != "kube-system"
           ? "it applies to only one namespace" : nil
       )
+      .mitigated(
+        by: binding.roleName == "system:auth-delegator"
+          && groups.allSatisfy { $0.name.hasPrefix("system:serviceaccounts") }
+          ? "it only allows checking tokens and permissions" : nil
+      )
+      .mitigated(
+        by: publishesImages(binding) ? "it only allows pulling the images of one namespace" : nil
+      )
       .mitigated(by: isOfController ? "that namespace seems to run only one controller" : nil)
       .mitigated(
         by: viewsOneNamespace ? "it only allows reading one namespace, excluding Secrets" : nil)
