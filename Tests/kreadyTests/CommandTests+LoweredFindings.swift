@@ -3,12 +3,16 @@ import Testing
 
 /// What a workload or cluster is for decides the severity.
 extension CommandTests {
-  @Test func oneControlPlaneHostIsNotCriticalInAHomeLab() throws {
+  @Test(arguments: [
+    "# ⟨homelab¦Shop⟩", "⟨My¦Our⟩ Kubernetes homelab spans four hosts.",
+    "Welcome to my ⟨personal¦new⟩ Kubernetes setup.",
+  ])
+  func oneControlPlaneHostIsNotCriticalInAHomeLab(_ readme: String) throws {
     try expectPhraseInSecondVariant(
       """
       critical:
       -- README.md
-      # ⟨homelab¦Shop⟩
+      \(readme)
       -- talconfig.yaml
       clusterName: main
       endpoint: https://10.0.0.1:6443

@@ -13,12 +13,14 @@ extension CommandTests {
     return files[0]
   }
 
-  /// `text` is a phrase, and files with two variants.
-  func expectPhraseInSecondVariant(_ text: String, _ flag: String = "--fail-on=high") throws {
+  /// `text` is a phrase, and files with two variants. `part` is the folder among them to audit.
+  func expectPhraseInSecondVariant(
+    _ text: String, _ flag: String = "--fail-on=high", part: String = ""
+  ) throws {
     let parts = text.split(omittingEmptySubsequences: false) { "⟨¦⟩".contains($0) }
     for variant in 1...2 {
       let phrase = try writeFiles("\(parts[0])\(parts[variant])\(parts[3])", to: "in\(variant)")
-      let report = try run("audit", "in\(variant)", "--now", "2027-01-01", flag).out
+      let report = try run("audit", "in\(variant)\(part)", "--now", "2027-01-01", flag).out
       let words = report.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       #expect(words.contains(phrase) == (variant == 2))
     }

@@ -17,7 +17,7 @@ final class Deployment {
   let applied: Set<String>
   /// The generators of KSOPS.
   let decrypters: [SourceFile]
-  var notes = DeploymentNotes()
+  @Boxed var notes = DeploymentNotes()
   private(set) var builtNamespaces = BuiltNamespaces()
   /// The kustomizations that could not be built.
   private var unbuilt: [String] = []
@@ -85,6 +85,7 @@ final class Deployment {
       .union(InstalledFiles.folders(ofTerraformIn: found.files, tree))
     decrypters = found.files.filter { $0.names(kind: "ksops") || $0.names(kind: "Ksops") }
     notes.showsOnlyExamples = found.deployment.showsOnlyExamples
+    notes.flux = FluxIndex(isPartial: !tree.isWholeRepository)
   }
 
   private func clusters() -> [ClusterInputs] {
@@ -116,6 +117,7 @@ final class Deployment {
       } else {
         notes.missing += gitOps.notes.missing.filter { $0.kind == .repository }
         notes.undeployable = gitOps.notes.undeployable
+        notes.flux = gitOps.notes.flux
       }
     }
     if deployed == nil {

@@ -46,6 +46,17 @@ extension Environments {
     }
   }
 
+  /// For each root without a destination, whether it is the staging or development overlay beside one
+  /// for production; nil for all others.
+  static func stages(of roots: [Root], at places: [String?]) -> [EnvironmentRank?] {
+    func rank(_ root: Root) -> EnvironmentRank { EnvironmentRank(TreePath.lastPart(root.title)) }
+    let parents = Set(roots.filter { rank($0) == .production }.map { TreePath.parent($0.title) })
+    return zip(roots, places).map { root, place in
+      place == "" && rank(root) >= .staging && parents.contains(TreePath.parent(root.title))
+        ? rank(root) : nil
+    }
+  }
+
   /// Whether each root is for an environment, one is for production, and another has its own version of
   /// several of its Applications.
   private static func areForSeveral(_ roots: [Root], named names: [String?]) -> Bool {

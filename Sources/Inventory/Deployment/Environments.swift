@@ -27,11 +27,17 @@ struct Environments {
       var groups = sorted.prefix(Self.mostClusters).map { [$0] }
       // Those that are not told apart are judged together.
       groups[groups.count - 1] += sorted.dropFirst(Self.mostClusters)
+      let stages = Self.stages(of: roots, at: places)
+      let judged = Set(groups.map { EnvironmentRank($0[0]) })
+      variants = zip(roots, stages).filter { $1.map(judged.contains) == false }.map(\.0.path)
       clusters = groups.map { group in
-        let own = Set(group + [""])
+        let (own, rank) = (Set(group + [""]), EnvironmentRank(group[0]))
+        let taken = roots.indices.filter {
+          places[$0].map(own.contains) == true && stages[$0] ?? rank == rank
+        }
         return (
           group[0] + (group.count > 1 ? " and \(group.count - 1) more" : ""),
-          zip(roots, places).filter { $1.map(own.contains) ?? false }.map(\.0)
+          taken.map { roots[$0] }
         )
       }
       return

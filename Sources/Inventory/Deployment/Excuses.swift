@@ -101,7 +101,7 @@ struct Excuses {
     }
     switch error.kind {
     case .outsideFolder:
-      return isAppliedWithoutFlag(folder)
+      return error.missingFile != nil || isAppliedWithoutFlag(folder)
         ? nil : "it may be built with --load-restrictor LoadRestrictionsNone"
     case .emptyKustomization: return "it may be a placeholder"
     case .emptyPatch: return "kustomize 5.8.1 accepts it"

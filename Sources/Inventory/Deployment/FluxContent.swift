@@ -208,8 +208,22 @@ extension Cluster {
     inputs.deployment.isGitOps
       && cache.showsStartOfFlux.value {
         !objects("FluxInstance").isEmpty
-          || objects("Kustomization").contains { $0.name == "flux-system" || $0.deploysItself }
+          || objects("Kustomization").contains { $0.name == "flux-system" || isOwnRoot($0) }
       }
+  }
+
+  /// The Kustomization of a single application may be kept in the folder that it deploys.
+  private func isOwnRoot(_ kustomization: Object) -> Bool {
+    kustomization.deploysItself
+      && (!inputs.deployment.flux.isPartial
+        || content(ofFlux: kustomization)?.kustomizations.contains { $0 != kustomization.name }
+          == true)
+  }
+
+  /// Whether a patch in a part of the repository that is not audited may give an object of Flux a field.
+  public func mayPatchFromOutside(_ field: String, of object: Object) -> Bool {
+    inputs.deployment.flux.isPartial && object.group.hasSuffix(".fluxcd.io") && !showsStartOfFlux
+      && ["sourceRef", "interval", "prune", "policy", "chart"].contains(field)
   }
 }
 

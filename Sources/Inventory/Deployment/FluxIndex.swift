@@ -8,12 +8,16 @@ public struct FluxIndex: Sendable {
   /// The fields that patches give, as `Kind/field`.
   private var patchedFields: Set<String> = []
 
+  /// Whether the files are only a part of a repository, so that patches may be elsewhere.
+  public let isPartial: Bool
+
   /// Whether a patch may give objects of a kind a field, such as `decryption`.
   public func mayPatch(_ field: String, of kind: String) -> Bool {
     patchedFields.contains("\(kind)/\(field)") || patchedFields.contains("/\(field)")
   }
 
-  init(_ files: [SourceFile] = []) {
+  init(_ files: [SourceFile] = [], isPartial: Bool = false) {
+    self.isPartial = isPartial
     for file in files where file.bytes.holds("fluxcd.") {
       let hasObjects =
         file.bytes.holds("kustomize.toolkit.fluxcd.io/")

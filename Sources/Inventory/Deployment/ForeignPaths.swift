@@ -51,6 +51,13 @@ struct ForeignPaths {
     let path = Self.plain(written)
     if object.object.kind == "Kustomization" {
       let standsInIt = tree.path(of: object.object.file).isInside(folder)
+      // It would move itself to that namespace.
+      let target = object.object.spec["targetNamespace"]?.text
+      if standsInIt, target != nil, target != object.object.namespace,
+        sources.isBesideApplications(sourceOf: object.object)
+      {
+        return true
+      }
       return sources.isForeign(object.object) && (standsInIt || ofFlux.contains(path))
         || sources.mayBeForeign(object.object) && isDeployed(object.object, from: folder, in: tree)
     }

@@ -75,7 +75,7 @@ final class GitOps {
   private var followed: Set<Location> = []
   /// The clusters that are known only by the names of their folders.
   private(set) var clustersOfFolders: Set<String> = []
-  var notes = DeploymentNotes()
+  @Boxed var notes = DeploymentNotes()
   /// The paths in the tree of all files that something deploys as they are.
   var taken: Set<String> = []
 
@@ -105,7 +105,7 @@ final class GitOps {
         $0.bytes.holds("kustomize.toolkit.fluxcd.io")
       }
     rescuer = builder.passingOverMistakes
-    notes.flux = FluxIndex(found.files)
+    notes.flux = FluxIndex(found.files, isPartial: !tree.isWholeRepository)
     let objects = found.files.filter(GitOpsObject.mayStand).flatMap(GitOpsObject.read)
     foreignPaths = ForeignPaths(objects, sources: ignores) { !folders($0, below: tops).isEmpty }
   }

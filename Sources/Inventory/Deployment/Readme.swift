@@ -67,7 +67,9 @@ struct Readme {
     ]
     if speaksOfProduction { return false }
     let first = lines.first { $0.first?.isLetter == true }?.pieces(around: ". ").first
-    return Self.introducesHomeLab(first ?? "")
+    let opening: String = (first ?? "").pieces(" ").prefix(4).joined(separator: " ")
+    if opening.hasPrefix("my "), Self.homeLabs.contains(where: opening.holds) { return true }
+    return Self.introducesHomeLab(first ?? "") || head.holds("welcome to my personal kubernetes")
       || lines.contains { line in
         owned.contains(where: line.holds) && Self.homeLabs.contains(where: line.holds)
           || line.holds("repository for") && line.holds(" home infrastructure")

@@ -15,6 +15,8 @@ struct SourceIgnore {
   private var foreignSources: Set<String?> = []
   /// The names of all GitRepositories, where the one that most objects use is not written.
   private var secondSources: Set<String?> = []
+  /// The names of the GitRepositories in an input that is only a part of its repository.
+  private var sourcesOfPart: Set<String?> = []
   private let root: String
 
   /// `root` is where the repository begins. The rules of a GitRepository count only if it is the only
@@ -31,6 +33,11 @@ struct SourceIgnore {
     }
     func repository(_ source: Node) -> Substring? {
       source["spec"]["url"]?.text?.lastPiece("/").pieces(".").first
+    }
+    if !tree.isWholeRepository {
+      sourcesOfPart = Set(sources.compactMap { $0["metadata"]["name"]?.text }).subtracting([
+        "flux-system"
+      ])
     }
     let main =
       sources.count == 1
@@ -78,6 +85,11 @@ struct SourceIgnore {
   func mayBeForeign(_ kustomization: Object) -> Bool {
     isForeign(kustomization)
       || secondSources.contains(kustomization.spec["sourceRef"]["name"]?.text)
+  }
+
+  /// Whether the source of a Kustomization is kept with the applications, as that of another repository is.
+  func isBesideApplications(sourceOf kustomization: Object) -> Bool {
+    sourcesOfPart.contains(kustomization.spec["sourceRef"]["name"]?.text)
   }
 
   /// fluxcd/pkg `sourceignore/sourceignore.go`. Of names with a dot at the start, it lists only some.

@@ -44,7 +44,11 @@ extension Cluster {
           $0
             + " The whole path is applied as soon as it builds, so preview the changes first (flux diff kustomization, argocd app diff)."
         }
-      case .emptyPatch, .outsideFolder, .joinedNamespaces, .unknownField, .cycle, .other: break
+      case .outsideFolder:
+        if inputs.deployment.flux.isPartial, notes[index].doubt == nil {
+          notes[index].doubt = "Argo CD's settings outside the input may allow it"
+        }
+      case .emptyPatch, .joinedNamespaces, .unknownField, .cycle, .other: break
       }
       if let older { notes[index].doubt = "\(older) has an older kustomize, which accepts it" }
     }

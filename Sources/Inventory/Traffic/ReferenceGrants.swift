@@ -43,11 +43,6 @@ public struct ReferenceGrants: Sendable {
     }
   }
 
-  /// Whether a grant for the object is in its own namespace, where it has no effect.
-  public func areMisplaced(for object: Object) -> Bool {
-    sources[Self.key(object.namespace, object.kind, object.namespace)] != nil
-  }
-
   /// Whether there are grants for references to an object, and it is known whom they admit.
   public func areKnown(for kind: String, _ name: String, in namespace: String) -> Bool {
     let keys = Self.keys(kind, name, in: namespace)

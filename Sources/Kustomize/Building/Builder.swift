@@ -172,8 +172,7 @@ public final class Builder {
       let fault = isMissing ? "does not exist" : "is outside its folder"
       throw BuildError(
         "refers to \(name.text), which \(fault); kustomize reads only files in or below the kustomization's folder",
-        at: name.place,
-        kind: .outsideFolder)
+        at: name.place, kind: .outsideFolder, missingFile: isMissing ? name.text : nil)
     }
     switch tree.item(at: path) {
     case .file(let file): return file

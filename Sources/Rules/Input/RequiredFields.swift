@@ -200,6 +200,9 @@ extension Input {
     if absent > 2, !KindNames.isBuiltIn(fields.object.apiVersion) {
       return .notAssessed(missing: .finalValues)
     }
+    if isPatchedOutside(fields, cluster) {
+      return .notAssessed(missing: .other("the rest of the repository"))
+    }
     if fields.object.kind == "HelmRelease", let source = fields.object.spec["chartRef"],
       fields.problems?.contains(where: { $0.kind == .missing && $0.name == "chart" }) == true
     {
@@ -250,6 +253,9 @@ extension Input {
     ).mitigated(
       by: cluster.isOnlyBase ? "an overlay may add it" : nil
     ).mitigated(
+      by: fieldsOfOutsidePatches(fields, cluster).isEmpty
+        ? nil : "a patch outside the input may add it"
+    ).mitigated(
       by: looksLikePatch(fields) ? "it has neither a selector nor an image, like a patch" : nil
     ).mitigated(
       by: fields.object.file.path.lastPiece("/").holds("override")
@@ -257,43 +263,11 @@ extension Input {
         ? "the name of the file suggests a patch" : nil)
   }
 
-  private static func looksLikePatch(_ fields: ObjectFields) -> Bool {
-    let object = fields.object
-    return object.group == "apps" && object.file.origins == nil && object.spec["selector"] == nil
-      && object.template?.spec != nil
-      && object.template?.containers.allSatisfy { $0.image == nil } == true
-      && fields.problems?.allSatisfy { $0.kind == .missing } == true
-      && (object.template?.containers.isEmpty == false
-        || object.file.path.pieces(atAnyOf: "/-_.").contains {
-          ["overlays", "patch", "patches"].contains($0)
-        })
-  }
-
   /// With ImplementationSpecific, an ALB matches `/` and nothing below it.
   private static let fixForPathType: Fix = """
     Add pathType: Prefix, and path: / if there is no path. For a path with * or a regular \
     expression, add pathType: ImplementationSpecific.
     """
-
-  /// argo-cd.readthedocs.io, "Sync Options": these two allow a part of an object.
-  private static func isPartForArgo(_ object: Object) -> Bool {
-    let options = object.annotations["argocd.argoproj.io/sync-options"] ?? ""
-    return options.holds("ServerSideApply=true") && options.holds("Validate=false")
-  }
-
-  /// Server-side apply merges a workload without containers into the one that a release has created.
-  private static func addsToChart(_ object: Object, in cluster: Cluster) -> Bool {
-    object.template != nil && object.template?.spec["containers"] == nil
-      && cluster.releases(into: object.namespace ?? "").contains {
-        object.name.hasPrefix($0.object.name)
-      }
-  }
-
-  /// The same for the Deployment that the installer has created.
-  private static func addsToClusterDNS(_ object: Object) -> Bool {
-    object.kind == "Deployment" && object.name == "coredns" && object.namespace == "kube-system"
-      && object.template?.spec["containers"] == nil
-  }
 
   /// Names the unknown field that stands in the place of the missing one.
   private static func misspelling(in fields: ObjectFields) -> String {

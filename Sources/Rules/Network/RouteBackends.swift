@@ -120,7 +120,10 @@ extension Network {
           "routes to Service \(text) in \(namespace), which has no ReferenceGrant for it",
           at: name.location
         ).leadingMinor(["objects/resolved-references"])
-        if cluster.isWhole || cluster.traffic.grants.areMisplaced(for: route) {
+        // In the namespace of the route, a grant has no effect.
+        let isMisplaced = cluster.traffic.grants.allow(
+          "Service", text, in: route.namespace ?? "", to: route)
+        if cluster.isWhole || isMisplaced {
           faults.add(failure, as: "grant for \(text)", cause: namespace)
           continue
         }
