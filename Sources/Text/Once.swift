@@ -27,3 +27,10 @@ private final class Cell: Sendable {
     }
   }
 }
+
+/// A value on the heap. A struct that holds a large value this way is copied with less code.
+public final class Box<Value: Sendable>: Sendable {
+  public let value: Value
+
+  public init(_ value: Value) { self.value = value }
+}

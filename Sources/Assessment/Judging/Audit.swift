@@ -23,7 +23,11 @@ public struct Audit: Sendable {
     public var isDump = false
     /// Why the inputs show too little for a verdict, as a sentence; nil if they show enough.
     public var gap: String?
-    @Boxed public var inputs: Inputs
+    @inlinable public var inputs: Inputs {
+      get { boxedInputs.value }
+      set { boxedInputs = Box(newValue) }
+    }
+    @usableFromInline var boxedInputs: Box<Inputs>
     /// The folder or file that was named, if it was one.
     public var root: String?
     public var hosts: [String] = []
@@ -38,11 +42,12 @@ public struct Audit: Sendable {
 
     public init(now: Timestamp, inputs: Inputs) {
       self.now = now
-      self.inputs = inputs
+      boxedInputs = Box(inputs)
     }
   }
 
-  @Boxed public private(set) var context: Context
+  @inlinable public var context: Context { boxedContext.value }
+  @usableFromInline let boxedContext: Box<Context>
   public let gate: Gate
   /// The outcomes of the rules, in the order of the catalog.
   public let outcomes: [RuleResult]
@@ -77,7 +82,7 @@ public struct Audit: Sendable {
     context: Context, gate: Gate, areas: [(id: String, title: String)], outcomes: [RuleResult],
     findings: [Finding], checklists: [ChecklistResult], statements: [Statement] = []
   ) {
-    _context = Boxed(wrappedValue: context)
+    boxedContext = Box(context)
     self.gate = gate
     self.outcomes = outcomes
     self.findings = findings

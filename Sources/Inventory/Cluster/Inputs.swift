@@ -83,7 +83,7 @@ public struct Inputs: Sendable {
   public var copies = CopiedFiles()
   public var secrets = SecretTraits()
   /// What was found out about what runs, and what was left out for it.
-  @Boxed public var deployment = DeploymentNotes()
+  public var deployment = DeploymentNotes()
   /// The places of certificates in a repository to which nothing refers.
   public var unusedCertificates: Set<Location> = []
   /// What shows that the cluster runs at somebody's home, as it reads after "because".

@@ -17,7 +17,7 @@ final class Deployment {
   let applied: Set<String>
   /// The generators of KSOPS.
   let decrypters: [SourceFile]
-  @Boxed var notes = DeploymentNotes()
+  var notes = DeploymentNotes()
   private(set) var builtNamespaces = BuiltNamespaces()
   /// The kustomizations that could not be built.
   private var unbuilt: [String] = []

@@ -75,7 +75,7 @@ final class GitOps {
   private var followed: Set<Location> = []
   /// The clusters that are known only by the names of their folders.
   private(set) var clustersOfFolders: Set<String> = []
-  @Boxed var notes = DeploymentNotes()
+  var notes = DeploymentNotes()
   /// The paths in the tree of all files that something deploys as they are.
   var taken: Set<String> = []
 

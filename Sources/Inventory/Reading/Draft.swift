@@ -12,7 +12,7 @@ struct Draft {
   var now: Timestamp
   /// The folders and files that the user named.
   var named: [String] = []
-  @Boxed var inputs = Inputs()
+  var inputs = Inputs()
   var objects: [Object] = []
   /// The charts that Flux, Argo CD or k3s install, and those that a `Chart.yaml` depends on.
   var releases: [ChartRelease] = []

@@ -23,7 +23,7 @@ public struct FoundInputs: Sendable {
   /// What is known of files from reading another cluster.
   let memory = ReadMemory()
   /// What was found out about what runs.
-  @Boxed public var deployment = DeploymentNotes()
+  public var deployment = DeploymentNotes()
   /// Whether documents and comments say that the cluster has one node.
   var speaksOfOneNode = false
   var destinations = ChartDestinations()
