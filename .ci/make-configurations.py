@@ -4,7 +4,7 @@
 Usage: .ci/make-configurations.py REPOSITORIES
 
 REPOSITORIES holds git repositories called kubelet, kube-scheduler, kube-proxy, component-base,
-apiserver and pod-security-admission (of kubernetes, with the tags v0.24.0 to v0.37.0-beta.0), and
+apiserver and pod-security-admission (of kubernetes, with the tags v0.24.0 to v0.38.0), and
 cluster-api (of kubernetes-sigs), which keeps copies of kubeadm's types. Go structs with `json` tags
 are what is read. The table has the form of FieldsTable.swift (see make-schemas.py); its oldest minor
 is 24. Of kubeadm's versions one state of each is known, whatever the minor.
@@ -16,7 +16,7 @@ import sys
 
 root = pathlib.Path(__file__).resolve().parent.parent
 source = pathlib.Path(sys.argv[1])
-FIRST, LAST = 24, 37
+FIRST, LAST = 24, 38
 
 # (apiVersion, repository, file, kinds).
 APIS = [
@@ -58,9 +58,9 @@ FIELD = re.compile(r"^\t(?:(\w+)\s+)?(\S+)\s+`(?:[^`]*\s)?json:\"([^\"]*)\"[^`]*
 
 
 def read(repository, path, minor):
-    tag = f"v0.{minor}.0-beta.0" if minor == LAST else f"v0.{minor}.0"
-    if repository == "cluster-api" or (repository == "pod-security-admission" and minor == LAST):
-        tag = "HEAD"
+    tag = f"v0.{minor}.0"
+    if repository == "cluster-api":
+        tag = "v1.14.5" if "v1beta3" in path else "HEAD"
     run = subprocess.run(["git", "-C", str(source / repository), "show", f"{tag}:{path}"], capture_output=True, text=True)
     return run.stdout if run.returncode == 0 else ""
 

@@ -4,7 +4,8 @@
 Usage: .ci/make-schemas.py [SCHEMAS]        (SCHEMAS is ../shared/tables/schemas by default)
 
 SCHEMAS holds one JSON file for each minor, the oldest whole, each later one the difference from the
-one before. In the table
+one before. For a minor that SCHEMAS lacks, .ci/schemas has the fields that the Go types of k8s.io/api
+add, none of them marked as needed. In the table
 
     =apps/v1 Deployment<TAB>12<TAB>30-         a kind, its type, the minors that serve it
     :apps.v1.Deployment                        type 0, 1, 2 ... in this order
@@ -54,7 +55,8 @@ def patched(old, change):
 
 def load():
     types, kinds = {}, {}
-    for path in sorted(source.glob("1.*.json"), key=lambda path: int(path.stem[2:])):
+    paths = {path.name: path for folder in (root / ".ci/schemas", source) for path in folder.glob("1.*.json")}
+    for path in sorted(paths.values(), key=lambda path: int(path.stem[2:])):
         document = json.loads(path.read_text(encoding="utf-8"))
         types, kinds = patched(types, document["types"]), patched(kinds, document["kinds"])
         yield int(path.stem[2:]), types, kinds

@@ -64,6 +64,9 @@ import Testing
   @Test(arguments: [
     ("containers: [{name: a, image: a, securityContext: {procMount: Unmasked}}]", 32, 33),
     ("containers: [{name: a, image: a, restartPolicy: unless-stopped}]", 34, 35),
+    ("containers: [{name: a, image: a, resources: {limits: {swap: 1Gi}}}]", 38, 37),
+    ("containers: [{name: a, image: a}], resources: {limits: {pids: 512}}", 38, 37),
+    ("containers: [{name: a, image: a}], securityContext: {seccompProfile: {type: OCI}}", 38, 37),
     (
       "containers: [{name: a, image: a}], initContainers: [{name: b, image: a, restartPolicy: Never}]",
       35, 33

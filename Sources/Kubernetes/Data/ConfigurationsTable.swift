@@ -4,34 +4,34 @@ let configurationsTable: StaticString = """
 =apiserver.config.k8s.io/v1 AdmissionConfiguration	0
 =apiserver.config.k8s.io/v1 AuthenticationConfiguration	2	34-
 =apiserver.config.k8s.io/v1 AuthorizationConfiguration	13	32-
-=apiserver.config.k8s.io/v1 EncryptionConfiguration	18
-=apiserver.config.k8s.io/v1 TracingConfiguration	26	34-
-=apiserver.config.k8s.io/v1alpha1 AdmissionConfiguration	27
-=apiserver.config.k8s.io/v1alpha1 AuthenticationConfiguration	29	29-
-=apiserver.config.k8s.io/v1alpha1 AuthorizationConfiguration	40	29-
-=apiserver.config.k8s.io/v1alpha1 EgressSelectorConfiguration	45
-=apiserver.config.k8s.io/v1alpha1 TracingConfiguration	52
-=apiserver.config.k8s.io/v1beta1 AuthenticationConfiguration	53	30-
-=apiserver.config.k8s.io/v1beta1 AuthorizationConfiguration	64	30-
-=apiserver.config.k8s.io/v1beta1 EgressSelectorConfiguration	69
-=apiserver.config.k8s.io/v1beta1 TracingConfiguration	76	27-
-=audit.k8s.io/v1 Policy	77
-=kubeadm.k8s.io/v1beta3 ClusterConfiguration	80
-=kubeadm.k8s.io/v1beta3 InitConfiguration	89
-=kubeadm.k8s.io/v1beta3 JoinConfiguration	94
-=kubeadm.k8s.io/v1beta4 ClusterConfiguration	99
-=kubeadm.k8s.io/v1beta4 InitConfiguration	111
-=kubeadm.k8s.io/v1beta4 JoinConfiguration	117
-=kubelet.config.k8s.io/v1 CredentialProviderConfig	163	26-
-=kubelet.config.k8s.io/v1beta1 CredentialProviderConfig	167
-=kubelet.config.k8s.io/v1beta1 KubeletConfiguration	170
-=kubeproxy.config.k8s.io/v1alpha1 KubeProxyConfiguration	122
-=kubescheduler.config.k8s.io/v1 KubeSchedulerConfiguration	135	25-
-=kubescheduler.config.k8s.io/v1beta2 KubeSchedulerConfiguration	145	-27
-=kubescheduler.config.k8s.io/v1beta3 KubeSchedulerConfiguration	154	-28
-=pod-security.admission.config.k8s.io/v1 PodSecurityConfiguration	183	25-
-=pod-security.admission.config.k8s.io/v1alpha1 PodSecurityConfiguration	186
-=pod-security.admission.config.k8s.io/v1beta1 PodSecurityConfiguration	189
+=apiserver.config.k8s.io/v1 EncryptionConfiguration	19
+=apiserver.config.k8s.io/v1 TracingConfiguration	27	34-
+=apiserver.config.k8s.io/v1alpha1 AdmissionConfiguration	28
+=apiserver.config.k8s.io/v1alpha1 AuthenticationConfiguration	30	29-
+=apiserver.config.k8s.io/v1alpha1 AuthorizationConfiguration	41	29-
+=apiserver.config.k8s.io/v1alpha1 EgressSelectorConfiguration	46
+=apiserver.config.k8s.io/v1alpha1 TracingConfiguration	53
+=apiserver.config.k8s.io/v1beta1 AuthenticationConfiguration	54	30-
+=apiserver.config.k8s.io/v1beta1 AuthorizationConfiguration	65	30-
+=apiserver.config.k8s.io/v1beta1 EgressSelectorConfiguration	70
+=apiserver.config.k8s.io/v1beta1 TracingConfiguration	77	27-
+=audit.k8s.io/v1 Policy	78
+=kubeadm.k8s.io/v1beta3 ClusterConfiguration	81
+=kubeadm.k8s.io/v1beta3 InitConfiguration	90
+=kubeadm.k8s.io/v1beta3 JoinConfiguration	95
+=kubeadm.k8s.io/v1beta4 ClusterConfiguration	100
+=kubeadm.k8s.io/v1beta4 InitConfiguration	112
+=kubeadm.k8s.io/v1beta4 JoinConfiguration	118
+=kubelet.config.k8s.io/v1 CredentialProviderConfig	164	26-
+=kubelet.config.k8s.io/v1beta1 CredentialProviderConfig	168
+=kubelet.config.k8s.io/v1beta1 KubeletConfiguration	171
+=kubeproxy.config.k8s.io/v1alpha1 KubeProxyConfiguration	123
+=kubescheduler.config.k8s.io/v1 KubeSchedulerConfiguration	136	25-
+=kubescheduler.config.k8s.io/v1beta2 KubeSchedulerConfiguration	146	-27
+=kubescheduler.config.k8s.io/v1beta3 KubeSchedulerConfiguration	155	-28
+=pod-security.admission.config.k8s.io/v1 PodSecurityConfiguration	184	25-
+=pod-security.admission.config.k8s.io/v1alpha1 PodSecurityConfiguration	187
+=pod-security.admission.config.k8s.io/v1beta1 PodSecurityConfiguration	190
 :AdmissionConfiguration
 apiVersion s
 kind s
@@ -97,6 +97,7 @@ webhook @15 32-
 authorizedTTL s 32-
 cacheAuthorizedRequests b 34-
 cacheUnauthorizedRequests b 34-
+conditionsReview @18 38-
 connectionInfo @17 32-
 failurePolicy s 32-
 matchConditionSubjectAccessReviewVersion s 32-
@@ -109,21 +110,24 @@ expression s 32-
 :WebhookConnectionInfo
 kubeConfigFile s 32-
 type s 32-
+:ConditionsReviewConfiguration
+kubeConfigContextName s 38-
+version s 38-
 :EncryptionConfiguration
 apiVersion s
 kind s
-resources [@19]
+resources [@20]
 :ResourceConfiguration
-providers [@20]
+providers [@21]
 resources [s]
 :ProviderConfiguration
-aescbc @25
-aesgcm @25
-identity @24
-kms @23
-secretbox @21
+aescbc @26
+aesgcm @26
+identity @25
+kms @24
+secretbox @22
 :SecretboxConfiguration
-keys [@22]
+keys [@23]
 :Key
 name s
 secret s
@@ -135,7 +139,7 @@ name s
 timeout s
 :IdentityConfiguration
 :AESConfiguration
-keys [@22]
+keys [@23]
 :TracingConfiguration
 apiVersion s 34-
 endpoint s 34-
@@ -144,21 +148,21 @@ samplingRatePerMillion i 34-
 :AdmissionConfiguration
 apiVersion s
 kind s
-plugins [@28]
+plugins [@29]
 :AdmissionPluginConfiguration
 configuration a
 name s
 path s
 :AuthenticationConfiguration
-anonymous @38 31-
+anonymous @39 31-
 apiVersion s 29-
-jwt [@30] 29-
+jwt [@31] 29-
 kind s 29-
 :JWTAuthenticator
-claimMappings @34 29-
-claimValidationRules [@33] 29-
-issuer @32 29-
-userValidationRules [@31] 29-
+claimMappings @35 29-
+claimValidationRules [@34] 29-
+issuer @33 29-
+userValidationRules [@32] 29-
 :UserValidationRule
 expression s 29-
 message s 29-
@@ -175,10 +179,10 @@ expression s 29-
 message s 29-
 requiredValue s 29-
 :ClaimMappings
-extra [@37] 29-
-groups @35 29-
-uid @36 29-
-username @35 29-
+extra [@38] 29-
+groups @36 29-
+uid @37 29-
+username @36 29-
 :PrefixedClaimOrExpression
 claim s 29-
 expression s 29-
@@ -190,26 +194,26 @@ expression s 29-
 key s 29-
 valueExpression s 29-
 :AnonymousAuthConfig
-conditions [@39] 31-
+conditions [@40] 31-
 enabled b 31-
 :AnonymousAuthCondition
 path s 31-
 :AuthorizationConfiguration
 apiVersion s 29-
-authorizers [@41] 29-
+authorizers [@42] 29-
 kind s 29-
 :AuthorizerConfiguration
 name s 29-
 type s 29-
-webhook @42 29-
+webhook @43 29-
 :WebhookConfiguration
 authorizedTTL s 29-
 cacheAuthorizedRequests b 34-
 cacheUnauthorizedRequests b 34-
-connectionInfo @44 29-
+connectionInfo @45 29-
 failurePolicy s 29-
 matchConditionSubjectAccessReviewVersion s 29-
-matchConditions [@43] 29-
+matchConditions [@44] 29-
 subjectAccessReviewVersion s 29-
 timeout s 29-
 unauthorizedTTL s 29-
@@ -220,21 +224,21 @@ kubeConfigFile s 29-
 type s 29-
 :EgressSelectorConfiguration
 apiVersion s
-egressSelections [@46]
+egressSelections [@47]
 kind s
 :EgressSelection
-connection @47
+connection @48
 name s
 :Connection
 proxyProtocol s
-transport @48
+transport @49
 :Transport
-tcp @50
-uds @49
+tcp @51
+uds @50
 :UDSTransport
 udsName s
 :TCPTransport
-tlsConfig @51
+tlsConfig @52
 url s
 :TLSConfig
 caBundle s
@@ -247,15 +251,15 @@ endpoint s
 kind s
 samplingRatePerMillion i
 :AuthenticationConfiguration
-anonymous @62 31-
+anonymous @63 31-
 apiVersion s 30-
-jwt [@54] 30-
+jwt [@55] 30-
 kind s 30-
 :JWTAuthenticator
-claimMappings @58 30-
-claimValidationRules [@57] 30-
-issuer @56 30-
-userValidationRules [@55] 30-
+claimMappings @59 30-
+claimValidationRules [@58] 30-
+issuer @57 30-
+userValidationRules [@56] 30-
 :UserValidationRule
 expression s 30-
 message s 30-
@@ -272,10 +276,10 @@ expression s 30-
 message s 30-
 requiredValue s 30-
 :ClaimMappings
-extra [@61] 30-
-groups @59 30-
-uid @60 30-
-username @59 30-
+extra [@62] 30-
+groups @60 30-
+uid @61 30-
+username @60 30-
 :PrefixedClaimOrExpression
 claim s 30-
 expression s 30-
@@ -287,26 +291,26 @@ expression s 30-
 key s 30-
 valueExpression s 30-
 :AnonymousAuthConfig
-conditions [@63] 31-
+conditions [@64] 31-
 enabled b 31-
 :AnonymousAuthCondition
 path s 31-
 :AuthorizationConfiguration
 apiVersion s 30-
-authorizers [@65] 30-
+authorizers [@66] 30-
 kind s 30-
 :AuthorizerConfiguration
 name s 30-
 type s 30-
-webhook @66 30-
+webhook @67 30-
 :WebhookConfiguration
 authorizedTTL s 30-
 cacheAuthorizedRequests b 34-
 cacheUnauthorizedRequests b 34-
-connectionInfo @68 30-
+connectionInfo @69 30-
 failurePolicy s 30-
 matchConditionSubjectAccessReviewVersion s 30-
-matchConditions [@67] 30-
+matchConditions [@68] 30-
 subjectAccessReviewVersion s 30-
 timeout s 30-
 unauthorizedTTL s 30-
@@ -317,21 +321,21 @@ kubeConfigFile s 30-
 type s 30-
 :EgressSelectorConfiguration
 apiVersion s
-egressSelections [@70]
+egressSelections [@71]
 kind s
 :EgressSelection
-connection @71
+connection @72
 name s
 :Connection
 proxyProtocol s
-transport @72
+transport @73
 :Transport
-tcp @74
-uds @73
+tcp @75
+uds @74
 :UDSTransport
 udsName s
 :TCPTransport
-tlsConfig @75
+tlsConfig @76
 url s
 :TLSConfig
 caBundle s
@@ -349,14 +353,14 @@ kind s
 metadata a
 omitManagedFields b
 omitStages [s]
-rules [@78]
+rules [@79]
 :PolicyRule
 level s
 namespaces [s]
 nonResourceURLs [s]
 omitManagedFields b
 omitStages [s]
-resources [@79]
+resources [@80]
 userGroups [s]
 users [s]
 verbs [s]
@@ -365,23 +369,23 @@ group s
 resourceNames [s]
 resources [s]
 :ClusterConfiguration
-apiServer @88
+apiServer @89
 apiVersion s
 certificatesDir s
 clusterName s
 controlPlaneEndpoint s
-controllerManager @81
-dns @87
-etcd @84
+controllerManager @82
+dns @88
+etcd @85
 featureGates {b}
 imageRepository s
 kind s
 kubernetesVersion s
-networking @83
-scheduler @81
+networking @84
+scheduler @82
 :ControlPlaneComponent
 extraArgs {s}
-extraVolumes [@82]
+extraVolumes [@83]
 :HostPathMount
 hostPath s
 mountPath s
@@ -393,8 +397,8 @@ dnsDomain s
 podSubnet s
 serviceSubnet s
 :Etcd
-external @86
-local @85
+external @87
+local @86
 :LocalEtcd
 dataDir s
 extraArgs {s}
@@ -413,16 +417,16 @@ imageTag s
 :APIServer
 certSANs [s]
 extraArgs {s}
-extraVolumes [@82]
+extraVolumes [@83]
 timeoutForControlPlane s
 :InitConfiguration
 apiVersion s
-bootstrapTokens [@93]
+bootstrapTokens [@94]
 certificateKey s
 kind s
-localAPIEndpoint @92
-nodeRegistration @91
-patches @90
+localAPIEndpoint @93
+nodeRegistration @92
+patches @91
 skipPhases [s]
 :Patches
 directory s
@@ -446,15 +450,15 @@ usages [s]
 :JoinConfiguration
 apiVersion s
 caCertPath s
-controlPlane @98
-discovery @95
+controlPlane @99
+discovery @96
 kind s
-nodeRegistration @91
-patches @90
+nodeRegistration @92
+patches @91
 skipPhases [s]
 :Discovery
-bootstrapToken @97
-file @96
+bootstrapToken @98
+file @97
 timeout s
 tlsBootstrapToken s
 :FileDiscovery
@@ -466,30 +470,30 @@ token s
 unsafeSkipCAVerification b
 :JoinControlPlane
 certificateKey s
-localAPIEndpoint @92
+localAPIEndpoint @93
 :ClusterConfiguration
-apiServer @110
+apiServer @111
 apiVersion s
 caCertificateValidityPeriod s
 certificateValidityPeriod s
 certificatesDir s
 clusterName s
 controlPlaneEndpoint s
-controllerManager @100
-dns @109
+controllerManager @101
+dns @110
 encryptionAlgorithm s
-etcd @106
+etcd @107
 featureGates {b}
 imageRepository s
 kind s
 kubernetesVersion s
-networking @105
-proxy @104
-scheduler @100
+networking @106
+proxy @105
+scheduler @101
 :ControlPlaneComponent
-extraArgs [@103]
-extraEnvs [@102]
-extraVolumes [@101]
+extraArgs [@104]
+extraEnvs [@103]
+extraVolumes [@102]
 :HostPathMount
 hostPath s
 mountPath s
@@ -510,12 +514,12 @@ dnsDomain s
 podSubnet s
 serviceSubnet s
 :Etcd
-external @108
-local @107
+external @109
+local @108
 :LocalEtcd
 dataDir s
-extraArgs [@103]
-extraEnvs [@102]
+extraArgs [@104]
+extraEnvs [@103]
 imageRepository s
 imageTag s
 peerCertSANs [s]
@@ -531,20 +535,20 @@ imageRepository s
 imageTag s
 :APIServer
 certSANs [s]
-extraArgs [@103]
-extraEnvs [@102]
-extraVolumes [@101]
+extraArgs [@104]
+extraEnvs [@103]
+extraVolumes [@102]
 :InitConfiguration
 apiVersion s
-bootstrapTokens [@116]
+bootstrapTokens [@117]
 certificateKey s
 dryRun b
 kind s
-localAPIEndpoint @115
-nodeRegistration @114
-patches @113
+localAPIEndpoint @116
+nodeRegistration @115
+patches @114
 skipPhases [s]
-timeouts @112
+timeouts @113
 :Timeouts
 controlPlaneComponentHealthCheck s
 discovery s
@@ -560,7 +564,7 @@ criSocket s
 ignorePreflightErrors [s]
 imagePullPolicy s
 imagePullSerial b
-kubeletExtraArgs [@103]
+kubeletExtraArgs [@104]
 name s
 taints [a]
 :APIEndpoint
@@ -576,17 +580,17 @@ usages [s]
 :JoinConfiguration
 apiVersion s
 caCertPath s
-controlPlane @121
-discovery @118
+controlPlane @122
+discovery @119
 dryRun b
 kind s
-nodeRegistration @114
-patches @113
+nodeRegistration @115
+patches @114
 skipPhases [s]
-timeouts @112
+timeouts @113
 :Discovery
-bootstrapToken @120
-file @119
+bootstrapToken @121
+file @120
 tlsBootstrapToken s
 :FileDiscovery
 kubeConfigPath s
@@ -597,35 +601,35 @@ token s
 unsafeSkipCAVerification b
 :JoinControlPlane
 certificateKey s
-localAPIEndpoint @115
+localAPIEndpoint @116
 :KubeProxyConfiguration
 apiVersion s
 bindAddress s
 bindAddressHardFail b
-clientConnection @134
+clientConnection @135
 clusterCIDR s
 configSyncPeriod s
-conntrack @133
-detectLocal @132
+conntrack @134
+detectLocal @133
 detectLocalMode s
 enableProfiling b
 featureGates {b}
 healthzBindAddress s
 hostnameOverride s
-iptables @131
-ipvs @130
+iptables @132
+ipvs @131
 kind s
-logging @125 28-
+logging @126 28-
 metricsBindAddress s
 mode s
-nftables @124 29-
+nftables @125 29-
 nodePortAddresses [s]
 oomScoreAdj i
 portRange s
 showHiddenMetricsForVersion s
 udpIdleTimeout s -25
 windowsRunAsService b 31-
-winkernel @123
+winkernel @124
 :KubeProxyWinkernelConfiguration
 enableDSR b
 forwardHealthCheckVip b
@@ -640,15 +644,15 @@ syncPeriod s 29-
 :LoggingConfiguration
 flushFrequency a 25-
 format s 25-
-options @127 25-
+options @128 25-
 verbosity i 25-
-vmodule [@126] 25-
+vmodule [@127] 25-
 :VModuleItem
 filePattern s 25-
 verbosity i 25-
 :FormatOptions
-json @129 25-
-text @128 30-
+json @130 25-
+text @129 30-
 :TextOptions
 infoBufferSize q 30-
 splitStream b 30-
@@ -689,43 +693,46 @@ kubeconfig s
 qps n
 :KubeSchedulerConfiguration
 apiVersion s 25-
-clientConnection @134 25-
+clientConnection @135 25-
 delayCacheUntilActive b 28-
 enableContentionProfiling b 25-
 enableProfiling b 25-
-extenders [@142] 25-
+extenders [@143] 25-
 kind s 25-
-leaderElection @141 25-
+leaderElection @142 25-
 parallelism i 25-
 percentageOfNodesToScore i 25-
+percentageOfPlacementsToScore i 38-
 podInitialBackoffSeconds l 25-
 podMaxBackoffSeconds l 25-
-profiles [@136] 25-
+profiles [@137] 25-
 :KubeSchedulerProfile
 percentageOfNodesToScore i 26-
-pluginConfig [@140] 25-
-plugins @137 25-
+percentageOfPlacementsToScore i 38-
+pluginConfig [@141] 25-
+plugins @138 25-
 schedulerName s 25-
 :Plugins
-bind @138 25-
-filter @138 25-
-multiPoint @138 25-
-permit @138 25-
-placementGenerate @138 36-
-placementScore @138 36-
-podGroupPostFilter @138 37-
-postBind @138 25-
-postFilter @138 25-
-preBind @138 25-
-preEnqueue @138 26-
-preFilter @138 25-
-preScore @138 25-
-queueSort @138 25-
-reserve @138 25-
-score @138 25-
+bind @139 25-
+filter @139 25-
+multiPoint @139 25-
+permit @139 25-
+placementFeasible @139 38-
+placementGenerate @139 36-
+placementScore @139 36-
+podGroupPostFilter @139 37-
+postBind @139 25-
+postFilter @139 25-
+preBind @139 25-
+preEnqueue @139 26-
+preFilter @139 25-
+preScore @139 25-
+queueSort @139 25-
+reserve @139 25-
+score @139 25-
 :PluginSet
-disabled [@139] 25-
-enabled [@139] 25-
+disabled [@140] 25-
+enabled [@140] 25-
 :Plugin
 name s 25-
 weight i 25-
@@ -746,11 +753,11 @@ enableHTTPS b 25-
 filterVerb s 25-
 httpTimeout s 25-
 ignorable b 25-
-managedResources [@144] 25-
+managedResources [@145] 25-
 nodeCacheCapable b 25-
 preemptVerb s 25-
 prioritizeVerb s 25-
-tlsConfig @143 25-
+tlsConfig @144 25-
 urlPrefix s 25-
 weight l 25-
 :ExtenderTLSConfig
@@ -767,40 +774,40 @@ ignoredByScheduler b 25-
 name s 25-
 :KubeSchedulerConfiguration
 apiVersion s -27
-clientConnection @134 -27
+clientConnection @135 -27
 enableContentionProfiling b -27
 enableProfiling b -27
-extenders [@151] -27
+extenders [@152] -27
 healthzBindAddress s -27
 kind s -27
-leaderElection @141 -27
+leaderElection @142 -27
 metricsBindAddress s -27
 parallelism i -27
 percentageOfNodesToScore i -27
 podInitialBackoffSeconds l -27
 podMaxBackoffSeconds l -27
-profiles [@146] -27
+profiles [@147] -27
 :KubeSchedulerProfile
-pluginConfig [@150] -27
-plugins @147 -27
+pluginConfig [@151] -27
+plugins @148 -27
 schedulerName s -27
 :Plugins
-bind @148 -27
-filter @148 -27
-multiPoint @148 -27
-permit @148 -27
-postBind @148 -27
-postFilter @148 -27
-preBind @148 -27
-preEnqueue @148 26-27
-preFilter @148 -27
-preScore @148 -27
-queueSort @148 -27
-reserve @148 -27
-score @148 -27
+bind @149 -27
+filter @149 -27
+multiPoint @149 -27
+permit @149 -27
+postBind @149 -27
+postFilter @149 -27
+preBind @149 -27
+preEnqueue @149 26-27
+preFilter @149 -27
+preScore @149 -27
+queueSort @149 -27
+reserve @149 -27
+score @149 -27
 :PluginSet
-disabled [@149] -27
-enabled [@149] -27
+disabled [@150] -27
+enabled [@150] -27
 :Plugin
 name s -27
 weight i -27
@@ -813,11 +820,11 @@ enableHTTPS b -27
 filterVerb s -27
 httpTimeout s -27
 ignorable b -27
-managedResources [@153] -27
+managedResources [@154] -27
 nodeCacheCapable b -27
 preemptVerb s -27
 prioritizeVerb s -27
-tlsConfig @152 -27
+tlsConfig @153 -27
 urlPrefix s -27
 weight l -27
 :ExtenderTLSConfig
@@ -834,38 +841,38 @@ ignoredByScheduler b -27
 name s -27
 :KubeSchedulerConfiguration
 apiVersion s -28
-clientConnection @134 -28
+clientConnection @135 -28
 enableContentionProfiling b -28
 enableProfiling b -28
-extenders [@160] -28
+extenders [@161] -28
 kind s -28
-leaderElection @141 -28
+leaderElection @142 -28
 parallelism i -28
 percentageOfNodesToScore i -28
 podInitialBackoffSeconds l -28
 podMaxBackoffSeconds l -28
-profiles [@155] -28
+profiles [@156] -28
 :KubeSchedulerProfile
-pluginConfig [@159] -28
-plugins @156 -28
+pluginConfig [@160] -28
+plugins @157 -28
 schedulerName s -28
 :Plugins
-bind @157 -28
-filter @157 -28
-multiPoint @157 -28
-permit @157 -28
-postBind @157 -28
-postFilter @157 -28
-preBind @157 -28
-preEnqueue @157 26-28
-preFilter @157 -28
-preScore @157 -28
-queueSort @157 -28
-reserve @157 -28
-score @157 -28
+bind @158 -28
+filter @158 -28
+multiPoint @158 -28
+permit @158 -28
+postBind @158 -28
+postFilter @158 -28
+preBind @158 -28
+preEnqueue @158 26-28
+preFilter @158 -28
+preScore @158 -28
+queueSort @158 -28
+reserve @158 -28
+score @158 -28
 :PluginSet
-disabled [@158] -28
-enabled [@158] -28
+disabled [@159] -28
+enabled [@159] -28
 :Plugin
 name s -28
 weight i -28
@@ -878,11 +885,11 @@ enableHTTPS b -28
 filterVerb s -28
 httpTimeout s -28
 ignorable b -28
-managedResources [@162] -28
+managedResources [@163] -28
 nodeCacheCapable b -28
 preemptVerb s -28
 prioritizeVerb s -28
-tlsConfig @161 -28
+tlsConfig @162 -28
 urlPrefix s -28
 weight l -28
 :ExtenderTLSConfig
@@ -900,15 +907,15 @@ name s -28
 :CredentialProviderConfig
 apiVersion s 26-
 kind s 26-
-providers [@164] 26-
+providers [@165] 26-
 :CredentialProvider
 apiVersion s 26-
 args [s] 26-
 defaultCacheDuration s 26-
-env [@166] 26-
+env [@167] 26-
 matchImages [s] 26-
 name s 26-
-tokenAttributes @165 33-
+tokenAttributes @166 33-
 :ServiceAccountTokenAttributes
 cacheType s 34-
 optionalServiceAccountAnnotationKeys [s] 33-
@@ -921,12 +928,12 @@ value s 26-
 :CredentialProviderConfig
 apiVersion s
 kind s
-providers [@168]
+providers [@169]
 :CredentialProvider
 apiVersion s
 args [s]
 defaultCacheDuration s
-env [@169]
+env [@170]
 matchImages [s]
 name s
 :ExecEnvVar
@@ -936,11 +943,12 @@ value s
 address s
 allowedUnsafeSysctls [s]
 apiVersion s
-authentication @179
-authorization @177
+authentication @180
+authorization @178
 cgroupDriver s
 cgroupRoot s
 cgroupsPerQOS b
+clientCertificateKeyAlgorithm s 38-
 clusterDNS [s]
 clusterDomain s
 configMapAndSecretChangeDetectionStrategy s
@@ -955,7 +963,8 @@ cpuCFSQuotaPeriod s
 cpuManagerPolicy s
 cpuManagerPolicyOptions {s}
 cpuManagerReconcilePeriod s
-crashLoopBackOff @176 32-
+crashLoopBackOff @177 32-
+defaultPodSysctls {s} 37-
 enableContentionProfiling b
 enableControllerAttachDetach b
 enableDebugFlagsHandler b
@@ -997,14 +1006,14 @@ kubeReserved {s}
 kubeReservedCgroup s
 kubeletCgroups s
 localStorageCapacityIsolation b 25-
-logging @125
+logging @126
 makeIPTablesUtilChains b
 maxOpenFiles l
 maxParallelImagePulls i 27-
 maxPods i
 memoryManagerPolicy s
 memoryReservationPolicy s 36-
-memorySwap @175
+memorySwap @176
 memoryThrottlingFactor n
 mergeDefaultEvictionSettings b 33-
 nodeLeaseDurationSeconds i
@@ -1026,7 +1035,7 @@ registerNode b
 registerWithTaints [a]
 registryBurst i
 registryPullQPS i
-reservedMemory [@174]
+reservedMemory [@175]
 reservedSystemCPUs s
 resolvConf s
 rotateCertificates b
@@ -1034,10 +1043,11 @@ runOnce b
 runtimeRequestTimeout s
 seccompDefault b
 serializeImagePulls b
+serverCertificateKeyAlgorithm s 38-
 serverTLSBootstrap b
 showHiddenMetricsForVersion s
 shutdownGracePeriod s
-shutdownGracePeriodByPodPriority [@173]
+shutdownGracePeriodByPodPriority [@174]
 shutdownGracePeriodCriticalPods s
 singleProcessOOMKill b 32-
 staticPodPath s
@@ -1056,8 +1066,8 @@ tlsPrivateKeyFile s
 topologyManagerPolicy s
 topologyManagerPolicyOptions {s} 26-
 topologyManagerScope s
-tracing @172 25-
-userNamespaces @171 33-
+tracing @173 25-
+userNamespaces @172 33-
 volumePluginDir s
 volumeStatsAggPeriod s
 :UserNamespaces
@@ -1077,14 +1087,14 @@ swapBehavior s
 maxContainerRestartPeriod s 32-
 :KubeletAuthorization
 mode s
-webhook @178
+webhook @179
 :KubeletWebhookAuthorization
 cacheAuthorizedTTL s
 cacheUnauthorizedTTL s
 :KubeletAuthentication
-anonymous @182
-webhook @181
-x509 @180
+anonymous @183
+webhook @182
+x509 @181
 :KubeletX509Authentication
 clientCAFile s
 :KubeletWebhookAuthentication
@@ -1094,8 +1104,8 @@ enabled b
 enabled b
 :PodSecurityConfiguration
 apiVersion s 25-
-defaults @185 25-
-exemptions @184 25-
+defaults @186 25-
+exemptions @185 25-
 kind s 25-
 :PodSecurityExemptions
 namespaces [s] 25-
@@ -1110,8 +1120,8 @@ warn s 25-
 warn-version s 25-
 :PodSecurityConfiguration
 apiVersion s
-defaults @188
-exemptions @187
+defaults @189
+exemptions @188
 kind s
 :PodSecurityExemptions
 namespaces [s]
@@ -1126,8 +1136,8 @@ warn s
 warn-version s
 :PodSecurityConfiguration
 apiVersion s
-defaults @191
-exemptions @190
+defaults @192
+exemptions @191
 kind s
 :PodSecurityExemptions
 namespaces [s]

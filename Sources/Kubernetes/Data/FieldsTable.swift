@@ -36,237 +36,238 @@ let fieldsTable: StaticString = """
 =apps/v1 ControllerRevision	108
 =apps/v1 ControllerRevisionList	109
 =apps/v1 DaemonSet	110
-=apps/v1 DaemonSetList	222
-=apps/v1 Deployment	223
-=apps/v1 DeploymentList	227
-=apps/v1 ReplicaSet	228
-=apps/v1 ReplicaSetList	230
-=apps/v1 StatefulSet	231
-=apps/v1 StatefulSetList	238
-=authentication.k8s.io/v1 SelfSubjectReview	239
-=authentication.k8s.io/v1 TokenRequest	240
-=authentication.k8s.io/v1 TokenReview	243
-=authentication.k8s.io/v1alpha1 SelfSubjectReview	245	-31
-=authentication.k8s.io/v1beta1 SelfSubjectReview	246	-32
-=authorization.k8s.io/v1 LocalSubjectAccessReview	247
-=authorization.k8s.io/v1 SelfSubjectAccessReview	254
-=authorization.k8s.io/v1 SelfSubjectRulesReview	256
-=authorization.k8s.io/v1 SubjectAccessReview	258
-=autoscaling/v1 HorizontalPodAutoscaler	259
-=autoscaling/v1 HorizontalPodAutoscalerList	262
-=autoscaling/v1 Scale	263
-=autoscaling/v2 HorizontalPodAutoscaler	265
-=autoscaling/v2 HorizontalPodAutoscalerList	279
-=batch/v1 CronJob	280
-=batch/v1 CronJobList	297
-=batch/v1 Job	298
-=batch/v1 JobList	299
-=certificates.k8s.io/v1 CertificateSigningRequest	300
-=certificates.k8s.io/v1 CertificateSigningRequestList	302
-=certificates.k8s.io/v1 ClusterTrustBundle	303	37-
-=certificates.k8s.io/v1 ClusterTrustBundleList	305	37-
-=certificates.k8s.io/v1 PodCertificateRequest	306	37-
-=certificates.k8s.io/v1 PodCertificateRequestList	308	37-
-=certificates.k8s.io/v1alpha1 ClusterTrustBundle	309	-36
-=certificates.k8s.io/v1alpha1 ClusterTrustBundleList	311	-36
-=certificates.k8s.io/v1alpha1 PodCertificateRequest	312	34-34
-=certificates.k8s.io/v1alpha1 PodCertificateRequestList	314	34-34
-=certificates.k8s.io/v1beta1 ClusterTrustBundle	315	33-
-=certificates.k8s.io/v1beta1 ClusterTrustBundleList	317	33-
-=certificates.k8s.io/v1beta1 PodCertificateRequest	318	35-
-=certificates.k8s.io/v1beta1 PodCertificateRequestList	320	35-
-=coordination.k8s.io/v1 Lease	321
-=coordination.k8s.io/v1 LeaseList	323
-=coordination.k8s.io/v1alpha1 LeaseCandidate	324	31-31
-=coordination.k8s.io/v1alpha1 LeaseCandidateList	326	31-31
-=coordination.k8s.io/v1alpha2 LeaseCandidate	327	32-
-=coordination.k8s.io/v1alpha2 LeaseCandidateList	329	32-
-=coordination.k8s.io/v1beta1 LeaseCandidate	330	33-
-=coordination.k8s.io/v1beta1 LeaseCandidateList	332	33-
-=discovery.k8s.io/v1 EndpointSlice	402
-=discovery.k8s.io/v1 EndpointSliceList	409
-=events.k8s.io/v1 Event	410
-=events.k8s.io/v1 EventList	412
-=flowcontrol.apiserver.k8s.io/v1 FlowSchema	413
-=flowcontrol.apiserver.k8s.io/v1 FlowSchemaList	424
-=flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration	425
-=flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfigurationList	431
-=flowcontrol.apiserver.k8s.io/v1beta3 FlowSchema	432	-31
-=flowcontrol.apiserver.k8s.io/v1beta3 FlowSchemaList	443	-31
-=flowcontrol.apiserver.k8s.io/v1beta3 PriorityLevelConfiguration	444	-31
-=flowcontrol.apiserver.k8s.io/v1beta3 PriorityLevelConfigurationList	450	-31
+=apps/v1 DaemonSetList	225
+=apps/v1 Deployment	226
+=apps/v1 DeploymentList	231
+=apps/v1 ReplicaSet	232
+=apps/v1 ReplicaSetList	234
+=apps/v1 StatefulSet	235
+=apps/v1 StatefulSetList	242
+=authentication.k8s.io/v1 SelfSubjectReview	243
+=authentication.k8s.io/v1 TokenRequest	244
+=authentication.k8s.io/v1 TokenReview	247
+=authentication.k8s.io/v1alpha1 SelfSubjectReview	249	-31
+=authentication.k8s.io/v1beta1 SelfSubjectReview	250	-32
+=authorization.k8s.io/v1 LocalSubjectAccessReview	251
+=authorization.k8s.io/v1 SelfSubjectAccessReview	259
+=authorization.k8s.io/v1 SelfSubjectRulesReview	261
+=authorization.k8s.io/v1 SubjectAccessReview	263
+=autoscaling/v1 HorizontalPodAutoscaler	264
+=autoscaling/v1 HorizontalPodAutoscalerList	267
+=autoscaling/v1 Scale	268
+=autoscaling/v2 HorizontalPodAutoscaler	270
+=autoscaling/v2 HorizontalPodAutoscalerList	284
+=batch/v1 CronJob	285
+=batch/v1 CronJobList	302
+=batch/v1 Job	303
+=batch/v1 JobList	304
+=certificates.k8s.io/v1 CertificateSigningRequest	305
+=certificates.k8s.io/v1 CertificateSigningRequestList	307
+=certificates.k8s.io/v1 ClusterTrustBundle	308	37-
+=certificates.k8s.io/v1 ClusterTrustBundleList	310	37-
+=certificates.k8s.io/v1 PodCertificateRequest	311	37-
+=certificates.k8s.io/v1 PodCertificateRequestList	313	37-
+=certificates.k8s.io/v1alpha1 ClusterTrustBundle	314	-36
+=certificates.k8s.io/v1alpha1 ClusterTrustBundleList	316	-36
+=certificates.k8s.io/v1alpha1 PodCertificateRequest	317	34-34
+=certificates.k8s.io/v1alpha1 PodCertificateRequestList	319	34-34
+=certificates.k8s.io/v1beta1 ClusterTrustBundle	320	33-
+=certificates.k8s.io/v1beta1 ClusterTrustBundleList	322	33-
+=certificates.k8s.io/v1beta1 PodCertificateRequest	323	35-
+=certificates.k8s.io/v1beta1 PodCertificateRequestList	325	35-
+=coordination.k8s.io/v1 Lease	326
+=coordination.k8s.io/v1 LeaseList	328
+=coordination.k8s.io/v1alpha1 LeaseCandidate	329	31-31
+=coordination.k8s.io/v1alpha1 LeaseCandidateList	331	31-31
+=coordination.k8s.io/v1alpha2 LeaseCandidate	332	32-
+=coordination.k8s.io/v1alpha2 LeaseCandidateList	334	32-
+=coordination.k8s.io/v1beta1 LeaseCandidate	335	33-
+=coordination.k8s.io/v1beta1 LeaseCandidateList	337	33-
+=discovery.k8s.io/v1 EndpointSlice	407
+=discovery.k8s.io/v1 EndpointSliceList	414
+=events.k8s.io/v1 Event	415
+=events.k8s.io/v1 EventList	417
+=flowcontrol.apiserver.k8s.io/v1 FlowSchema	418
+=flowcontrol.apiserver.k8s.io/v1 FlowSchemaList	429
+=flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration	430
+=flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfigurationList	436
+=flowcontrol.apiserver.k8s.io/v1beta3 FlowSchema	437	-31
+=flowcontrol.apiserver.k8s.io/v1beta3 FlowSchemaList	448	-31
+=flowcontrol.apiserver.k8s.io/v1beta3 PriorityLevelConfiguration	449	-31
+=flowcontrol.apiserver.k8s.io/v1beta3 PriorityLevelConfigurationList	455	-31
 =internal.apiserver.k8s.io/v1alpha1 StorageVersion	106
 =internal.apiserver.k8s.io/v1alpha1 StorageVersionList	107
-=lifecycle.k8s.io/v1alpha1 Eviction	451	37-
-=lifecycle.k8s.io/v1alpha1 EvictionList	455	37-
-=lifecycle.k8s.io/v1alpha1 EvictionRequest	456	37-
-=lifecycle.k8s.io/v1alpha1 EvictionRequestList	460	37-
-=networking.k8s.io/v1 IPAddress	471	33-
-=networking.k8s.io/v1 IPAddressList	474	33-
-=networking.k8s.io/v1 Ingress	475
-=networking.k8s.io/v1 IngressClass	484
-=networking.k8s.io/v1 IngressClassList	487
-=networking.k8s.io/v1 IngressList	488
-=networking.k8s.io/v1 NetworkPolicy	489
-=networking.k8s.io/v1 NetworkPolicyList	496
-=networking.k8s.io/v1 ServiceCIDR	497	33-
-=networking.k8s.io/v1 ServiceCIDRList	499	33-
-=networking.k8s.io/v1alpha1 IPAddress	500	-30
-=networking.k8s.io/v1alpha1 IPAddressList	503	-30
-=networking.k8s.io/v1alpha1 ServiceCIDR	504	-30
-=networking.k8s.io/v1alpha1 ServiceCIDRList	506	-30
-=networking.k8s.io/v1beta1 IPAddress	507	31-36
-=networking.k8s.io/v1beta1 IPAddressList	510	31-36
-=networking.k8s.io/v1beta1 ServiceCIDR	511	31-36
-=networking.k8s.io/v1beta1 ServiceCIDRList	513	31-36
-=node.k8s.io/v1 RuntimeClass	514
-=node.k8s.io/v1 RuntimeClassList	517
-=policy/v1 Eviction	518
-=policy/v1 PodDisruptionBudget	521
-=policy/v1 PodDisruptionBudgetList	523
-=rbac.authorization.k8s.io/v1 ClusterRole	524
-=rbac.authorization.k8s.io/v1 ClusterRoleBinding	527
-=rbac.authorization.k8s.io/v1 ClusterRoleBindingList	530
-=rbac.authorization.k8s.io/v1 ClusterRoleList	531
-=rbac.authorization.k8s.io/v1 Role	532
-=rbac.authorization.k8s.io/v1 RoleBinding	533
-=rbac.authorization.k8s.io/v1 RoleBindingList	534
-=rbac.authorization.k8s.io/v1 RoleList	535
-=resource.k8s.io/v1 DeviceClass	536	34-
-=resource.k8s.io/v1 DeviceClassList	542	34-
-=resource.k8s.io/v1 DeviceTaintRule	543	37-
-=resource.k8s.io/v1 DeviceTaintRuleList	547	37-
-=resource.k8s.io/v1 ResourceClaim	548	34-
-=resource.k8s.io/v1 ResourceClaimList	559	34-
-=resource.k8s.io/v1 ResourceClaimTemplate	560	34-
-=resource.k8s.io/v1 ResourceClaimTemplateList	562	34-
-=resource.k8s.io/v1 ResourceSlice	563	34-
-=resource.k8s.io/v1 ResourceSliceList	578	34-
-=resource.k8s.io/v1alpha2 PodSchedulingContext	579	-30
-=resource.k8s.io/v1alpha2 PodSchedulingContextList	581	-30
-=resource.k8s.io/v1alpha2 ResourceClaim	582	-30
-=resource.k8s.io/v1alpha2 ResourceClaimList	585	-30
-=resource.k8s.io/v1alpha2 ResourceClaimParameters	586	-30
-=resource.k8s.io/v1alpha2 ResourceClaimParametersList	590	-30
-=resource.k8s.io/v1alpha2 ResourceClaimTemplate	591	-30
-=resource.k8s.io/v1alpha2 ResourceClaimTemplateList	593	-30
-=resource.k8s.io/v1alpha2 ResourceClass	594	-30
-=resource.k8s.io/v1alpha2 ResourceClassList	596	-30
-=resource.k8s.io/v1alpha2 ResourceClassParameters	597	-30
-=resource.k8s.io/v1alpha2 ResourceClassParametersList	601	-30
-=resource.k8s.io/v1alpha2 ResourceSlice	602	-30
-=resource.k8s.io/v1alpha2 ResourceSliceList	608	-30
-=resource.k8s.io/v1alpha2 Status	468	-30
-=resource.k8s.io/v1alpha3 DeviceClass	609	31-33
-=resource.k8s.io/v1alpha3 DeviceClassList	615	31-33
-=resource.k8s.io/v1alpha3 DeviceTaintRule	616	33-
-=resource.k8s.io/v1alpha3 DeviceTaintRuleList	620	33-
-=resource.k8s.io/v1alpha3 PodSchedulingContext	621	31-31
-=resource.k8s.io/v1alpha3 PodSchedulingContextList	623	31-31
-=resource.k8s.io/v1alpha3 ResourceClaim	624	31-33
-=resource.k8s.io/v1alpha3 ResourceClaimList	632	31-33
-=resource.k8s.io/v1alpha3 ResourceClaimTemplate	633	31-33
-=resource.k8s.io/v1alpha3 ResourceClaimTemplateList	635	31-33
-=resource.k8s.io/v1alpha3 ResourcePoolStatusRequest	636	36-
-=resource.k8s.io/v1alpha3 ResourcePoolStatusRequestList	638	36-
-=resource.k8s.io/v1alpha3 ResourceSlice	639	31-33
-=resource.k8s.io/v1alpha3 ResourceSliceList	648	31-33
-=resource.k8s.io/v1beta1 DeviceClass	649	32-
-=resource.k8s.io/v1beta1 DeviceClassList	655	32-
-=resource.k8s.io/v1beta1 ResourceClaim	656	32-
-=resource.k8s.io/v1beta1 ResourceClaimList	666	32-
-=resource.k8s.io/v1beta1 ResourceClaimTemplate	667	32-
-=resource.k8s.io/v1beta1 ResourceClaimTemplateList	669	32-
-=resource.k8s.io/v1beta1 ResourceSlice	670	32-
-=resource.k8s.io/v1beta1 ResourceSliceList	687	32-
-=resource.k8s.io/v1beta2 DeviceClass	688	33-
-=resource.k8s.io/v1beta2 DeviceClassList	694	33-
-=resource.k8s.io/v1beta2 DeviceTaintRule	695	36-
-=resource.k8s.io/v1beta2 DeviceTaintRuleList	699	36-
-=resource.k8s.io/v1beta2 ResourceClaim	700	33-
-=resource.k8s.io/v1beta2 ResourceClaimList	711	33-
-=resource.k8s.io/v1beta2 ResourceClaimTemplate	712	33-
-=resource.k8s.io/v1beta2 ResourceClaimTemplateList	714	33-
-=resource.k8s.io/v1beta2 ResourceSlice	715	33-
-=resource.k8s.io/v1beta2 ResourceSliceList	730	33-
-=scheduling.k8s.io/v1 PriorityClass	731
-=scheduling.k8s.io/v1 PriorityClassList	732
-=scheduling.k8s.io/v1alpha1 Workload	733	35-35
-=scheduling.k8s.io/v1alpha1 WorkloadList	739	35-35
-=scheduling.k8s.io/v1alpha2 PodGroup	740	36-36
-=scheduling.k8s.io/v1alpha2 PodGroupList	749	36-36
-=scheduling.k8s.io/v1alpha2 Workload	750	36-36
-=scheduling.k8s.io/v1alpha2 WorkloadList	754	36-36
-=scheduling.k8s.io/v1alpha3 CompositePodGroup	755	37-
-=scheduling.k8s.io/v1alpha3 CompositePodGroupList	762	37-
-=scheduling.k8s.io/v1alpha3 PodGroup	763	37-
-=scheduling.k8s.io/v1alpha3 PodGroupList	770	37-
-=scheduling.k8s.io/v1alpha3 Workload	771	37-
-=scheduling.k8s.io/v1alpha3 WorkloadList	776	37-
-=scheduling.k8s.io/v1beta1 PodGroup	777	37-
-=scheduling.k8s.io/v1beta1 PodGroupList	786	37-
-=scheduling.k8s.io/v1beta1 Workload	787	37-
-=scheduling.k8s.io/v1beta1 WorkloadList	796	37-
-=storage.k8s.io/v1 CSIDriver	797
-=storage.k8s.io/v1 CSIDriverList	800
-=storage.k8s.io/v1 CSINode	801
-=storage.k8s.io/v1 CSINodeList	805
-=storage.k8s.io/v1 CSIStorageCapacity	806
-=storage.k8s.io/v1 CSIStorageCapacityList	807
-=storage.k8s.io/v1 StorageClass	808
-=storage.k8s.io/v1 StorageClassList	811
-=storage.k8s.io/v1 VolumeAttachment	812
-=storage.k8s.io/v1 VolumeAttachmentList	815
-=storage.k8s.io/v1 VolumeAttributesClass	816	34-
-=storage.k8s.io/v1 VolumeAttributesClassList	817	34-
-=storage.k8s.io/v1alpha1 VolumeAttributesClass	818	-34
-=storage.k8s.io/v1alpha1 VolumeAttributesClassList	819	-34
-=storage.k8s.io/v1beta1 VolumeAttributesClass	820	31-36
-=storage.k8s.io/v1beta1 VolumeAttributesClassList	821	31-36
-=storagemigration.k8s.io/v1 StorageVersionMigration	822	37-
-=storagemigration.k8s.io/v1 StorageVersionMigrationList	825	37-
-=storagemigration.k8s.io/v1alpha1 StorageVersionMigration	826	-34
-=storagemigration.k8s.io/v1alpha1 StorageVersionMigrationList	829	-34
-=storagemigration.k8s.io/v1beta1 StorageVersionMigration	830	35-
-=storagemigration.k8s.io/v1beta1 StorageVersionMigrationList	832	35-
-=v1 APIGroup	461
-=v1 APIGroupList	464
-=v1 APIResourceList	465
-=v1 APIVersions	467
-=v1 Binding	333
-=v1 ComponentStatus	335
-=v1 ComponentStatusList	337
-=v1 ConfigMap	338
-=v1 ConfigMapList	339
-=v1 Endpoints	340
-=v1 EndpointsList	344
-=v1 Event	345
-=v1 EventList	348
-=v1 LimitRange	349
-=v1 LimitRangeList	352
-=v1 Namespace	353
-=v1 NamespaceList	355
-=v1 Node	356
-=v1 NodeList	362
-=v1 PersistentVolume	363
-=v1 PersistentVolumeClaim	233
-=v1 PersistentVolumeClaimList	378
-=v1 PersistentVolumeList	379
-=v1 Pod	380
-=v1 PodList	381
-=v1 PodTemplate	382
-=v1 PodTemplateList	383
-=v1 ReplicationController	384
-=v1 ReplicationControllerList	386
-=v1 ResourceQuota	387
-=v1 ResourceQuotaList	391
-=v1 Secret	392
-=v1 SecretList	393
-=v1 Service	394
-=v1 ServiceAccount	399
-=v1 ServiceAccountList	400
-=v1 ServiceList	401
-=v1 Status	468
+=lifecycle.k8s.io/v1alpha1 Eviction	456	37-
+=lifecycle.k8s.io/v1alpha1 EvictionList	460	37-
+=lifecycle.k8s.io/v1alpha1 EvictionRequest	461	37-
+=lifecycle.k8s.io/v1alpha1 EvictionRequestList	465	37-
+=networking.k8s.io/v1 IPAddress	476	33-
+=networking.k8s.io/v1 IPAddressList	479	33-
+=networking.k8s.io/v1 Ingress	480
+=networking.k8s.io/v1 IngressClass	489
+=networking.k8s.io/v1 IngressClassList	492
+=networking.k8s.io/v1 IngressList	493
+=networking.k8s.io/v1 NetworkPolicy	494
+=networking.k8s.io/v1 NetworkPolicyList	501
+=networking.k8s.io/v1 ServiceCIDR	502	33-
+=networking.k8s.io/v1 ServiceCIDRList	504	33-
+=networking.k8s.io/v1alpha1 IPAddress	505	-30
+=networking.k8s.io/v1alpha1 IPAddressList	508	-30
+=networking.k8s.io/v1alpha1 ServiceCIDR	509	-30
+=networking.k8s.io/v1alpha1 ServiceCIDRList	511	-30
+=networking.k8s.io/v1beta1 IPAddress	512	31-36
+=networking.k8s.io/v1beta1 IPAddressList	515	31-36
+=networking.k8s.io/v1beta1 ServiceCIDR	516	31-36
+=networking.k8s.io/v1beta1 ServiceCIDRList	518	31-36
+=node.k8s.io/v1 RuntimeClass	519
+=node.k8s.io/v1 RuntimeClassList	522
+=policy/v1 Eviction	523
+=policy/v1 PodDisruptionBudget	526
+=policy/v1 PodDisruptionBudgetList	528
+=rbac.authorization.k8s.io/v1 ClusterRole	529
+=rbac.authorization.k8s.io/v1 ClusterRoleBinding	532
+=rbac.authorization.k8s.io/v1 ClusterRoleBindingList	535
+=rbac.authorization.k8s.io/v1 ClusterRoleList	536
+=rbac.authorization.k8s.io/v1 Role	537
+=rbac.authorization.k8s.io/v1 RoleBinding	538
+=rbac.authorization.k8s.io/v1 RoleBindingList	539
+=rbac.authorization.k8s.io/v1 RoleList	540
+=resource.k8s.io/v1 DeviceClass	541	34-
+=resource.k8s.io/v1 DeviceClassList	549	34-
+=resource.k8s.io/v1 DeviceTaintRule	550	37-
+=resource.k8s.io/v1 DeviceTaintRuleList	554	37-
+=resource.k8s.io/v1 ResourceClaim	555	34-
+=resource.k8s.io/v1 ResourceClaimList	565	34-
+=resource.k8s.io/v1 ResourceClaimTemplate	566	34-
+=resource.k8s.io/v1 ResourceClaimTemplateList	568	34-
+=resource.k8s.io/v1 ResourceSlice	569	34-
+=resource.k8s.io/v1 ResourceSliceList	584	34-
+=resource.k8s.io/v1alpha2 PodSchedulingContext	585	-30
+=resource.k8s.io/v1alpha2 PodSchedulingContextList	587	-30
+=resource.k8s.io/v1alpha2 ResourceClaim	588	-30
+=resource.k8s.io/v1alpha2 ResourceClaimList	591	-30
+=resource.k8s.io/v1alpha2 ResourceClaimParameters	592	-30
+=resource.k8s.io/v1alpha2 ResourceClaimParametersList	596	-30
+=resource.k8s.io/v1alpha2 ResourceClaimTemplate	597	-30
+=resource.k8s.io/v1alpha2 ResourceClaimTemplateList	599	-30
+=resource.k8s.io/v1alpha2 ResourceClass	600	-30
+=resource.k8s.io/v1alpha2 ResourceClassList	602	-30
+=resource.k8s.io/v1alpha2 ResourceClassParameters	603	-30
+=resource.k8s.io/v1alpha2 ResourceClassParametersList	607	-30
+=resource.k8s.io/v1alpha2 ResourceSlice	608	-30
+=resource.k8s.io/v1alpha2 ResourceSliceList	614	-30
+=resource.k8s.io/v1alpha2 Status	473	-30
+=resource.k8s.io/v1alpha3 DeviceClass	615	31-33
+=resource.k8s.io/v1alpha3 DeviceClassList	621	31-33
+=resource.k8s.io/v1alpha3 DeviceTaintRule	622	33-
+=resource.k8s.io/v1alpha3 DeviceTaintRuleList	626	33-
+=resource.k8s.io/v1alpha3 PodSchedulingContext	627	31-31
+=resource.k8s.io/v1alpha3 PodSchedulingContextList	629	31-31
+=resource.k8s.io/v1alpha3 ResourceClaim	630	31-33
+=resource.k8s.io/v1alpha3 ResourceClaimList	638	31-33
+=resource.k8s.io/v1alpha3 ResourceClaimTemplate	639	31-33
+=resource.k8s.io/v1alpha3 ResourceClaimTemplateList	641	31-33
+=resource.k8s.io/v1alpha3 ResourcePoolStatusRequest	642	36-
+=resource.k8s.io/v1alpha3 ResourcePoolStatusRequestList	644	36-
+=resource.k8s.io/v1alpha3 ResourceSlice	645	31-33
+=resource.k8s.io/v1alpha3 ResourceSliceList	654	31-33
+=resource.k8s.io/v1beta1 DeviceClass	655	32-
+=resource.k8s.io/v1beta1 DeviceClassList	663	32-
+=resource.k8s.io/v1beta1 ResourceClaim	664	32-
+=resource.k8s.io/v1beta1 ResourceClaimList	673	32-
+=resource.k8s.io/v1beta1 ResourceClaimTemplate	674	32-
+=resource.k8s.io/v1beta1 ResourceClaimTemplateList	676	32-
+=resource.k8s.io/v1beta1 ResourceSlice	677	32-
+=resource.k8s.io/v1beta1 ResourceSliceList	694	32-
+=resource.k8s.io/v1beta2 DeviceClass	695	33-
+=resource.k8s.io/v1beta2 DeviceClassList	703	33-
+=resource.k8s.io/v1beta2 DeviceTaintRule	704	36-
+=resource.k8s.io/v1beta2 DeviceTaintRuleList	708	36-
+=resource.k8s.io/v1beta2 ResourceClaim	709	33-
+=resource.k8s.io/v1beta2 ResourceClaimList	719	33-
+=resource.k8s.io/v1beta2 ResourceClaimTemplate	720	33-
+=resource.k8s.io/v1beta2 ResourceClaimTemplateList	722	33-
+=resource.k8s.io/v1beta2 ResourceSlice	723	33-
+=resource.k8s.io/v1beta2 ResourceSliceList	738	33-
+=scheduling.k8s.io/v1 PriorityClass	739
+=scheduling.k8s.io/v1 PriorityClassList	740
+=scheduling.k8s.io/v1alpha1 Workload	741	35-35
+=scheduling.k8s.io/v1alpha1 WorkloadList	747	35-35
+=scheduling.k8s.io/v1alpha2 PodGroup	748	36-36
+=scheduling.k8s.io/v1alpha2 PodGroupList	757	36-36
+=scheduling.k8s.io/v1alpha2 Workload	758	36-36
+=scheduling.k8s.io/v1alpha2 WorkloadList	762	36-36
+=scheduling.k8s.io/v1alpha3 CompositePodGroup	763	37-
+=scheduling.k8s.io/v1alpha3 CompositePodGroupList	770	37-
+=scheduling.k8s.io/v1alpha3 PodGroup	771	37-
+=scheduling.k8s.io/v1alpha3 PodGroupList	778	37-
+=scheduling.k8s.io/v1alpha3 Workload	779	37-
+=scheduling.k8s.io/v1alpha3 WorkloadList	784	37-
+=scheduling.k8s.io/v1beta1 CompositePodGroup	785	38-
+=scheduling.k8s.io/v1beta1 PodGroup	793	37-
+=scheduling.k8s.io/v1beta1 PodGroupList	800	37-
+=scheduling.k8s.io/v1beta1 Workload	801	37-
+=scheduling.k8s.io/v1beta1 WorkloadList	806	37-
+=storage.k8s.io/v1 CSIDriver	807
+=storage.k8s.io/v1 CSIDriverList	810
+=storage.k8s.io/v1 CSINode	811
+=storage.k8s.io/v1 CSINodeList	816
+=storage.k8s.io/v1 CSIStorageCapacity	817
+=storage.k8s.io/v1 CSIStorageCapacityList	818
+=storage.k8s.io/v1 StorageClass	819
+=storage.k8s.io/v1 StorageClassList	822
+=storage.k8s.io/v1 VolumeAttachment	823
+=storage.k8s.io/v1 VolumeAttachmentList	826
+=storage.k8s.io/v1 VolumeAttributesClass	827	34-
+=storage.k8s.io/v1 VolumeAttributesClassList	828	34-
+=storage.k8s.io/v1alpha1 VolumeAttributesClass	829	-34
+=storage.k8s.io/v1alpha1 VolumeAttributesClassList	830	-34
+=storage.k8s.io/v1beta1 VolumeAttributesClass	831	31-36
+=storage.k8s.io/v1beta1 VolumeAttributesClassList	832	31-36
+=storagemigration.k8s.io/v1 StorageVersionMigration	833	37-
+=storagemigration.k8s.io/v1 StorageVersionMigrationList	836	37-
+=storagemigration.k8s.io/v1alpha1 StorageVersionMigration	837	-34
+=storagemigration.k8s.io/v1alpha1 StorageVersionMigrationList	840	-34
+=storagemigration.k8s.io/v1beta1 StorageVersionMigration	841	35-
+=storagemigration.k8s.io/v1beta1 StorageVersionMigrationList	843	35-
+=v1 APIGroup	466
+=v1 APIGroupList	469
+=v1 APIResourceList	470
+=v1 APIVersions	472
+=v1 Binding	338
+=v1 ComponentStatus	340
+=v1 ComponentStatusList	342
+=v1 ConfigMap	343
+=v1 ConfigMapList	344
+=v1 Endpoints	345
+=v1 EndpointsList	349
+=v1 Event	350
+=v1 EventList	353
+=v1 LimitRange	354
+=v1 LimitRangeList	357
+=v1 Namespace	358
+=v1 NamespaceList	360
+=v1 Node	361
+=v1 NodeList	367
+=v1 PersistentVolume	368
+=v1 PersistentVolumeClaim	237
+=v1 PersistentVolumeClaimList	383
+=v1 PersistentVolumeList	384
+=v1 Pod	385
+=v1 PodList	386
+=v1 PodTemplate	387
+=v1 PodTemplateList	388
+=v1 ReplicationController	389
+=v1 ReplicationControllerList	391
+=v1 ResourceQuota	392
+=v1 ResourceQuotaList	396
+=v1 Secret	397
+=v1 SecretList	398
+=v1 Service	399
+=v1 ServiceAccount	404
+=v1 ServiceAccountList	405
+=v1 ServiceList	406
+=v1 Status	473
 :admissionregistration.v1.MutatingAdmissionPolicy
 apiVersion s 36-
 kind s 36-
@@ -879,16 +880,16 @@ minReadySeconds i
 revisionHistoryLimit i
 selector* @13
 template* @112
-updateStrategy @220
+updateStrategy @223
 :core.v1.PodTemplateSpec
 metadata @1
 spec @113
 :core.v1.PodSpec
 activeDeadlineSeconds l
-affinity @210
+affinity @213
 automountServiceAccountToken b
-containers* [@202]
-dnsConfig @208
+containers* [@205]
+dnsConfig @211
 dnsPolicy s
 enableServiceLinks b
 ephemeralContainers [@170]
@@ -901,23 +902,24 @@ hostUsers b
 hostname s
 hostnameOverride s 34-
 imagePullSecrets [@117]
-initContainers [@202]
+initContainers [@205]
 nodeName s
 nodeSelector {s}
-os @207
+os @210
 overhead {q}
+podNetwork s 38-
 preemptionPolicy s
 priority i
 priorityClassName s
 readinessGates [@167]
 resourceClaims [@165]
-resources @191 32-
+resources @194 32-
 restartPolicy s
 runtimeClassName s
 schedulerName s
 schedulingGates [@164]
-schedulingGroup @206 36-
-securityContext @204
+schedulingGroup @209 36-
+securityContext @207
 serviceAccount s
 serviceAccountName s
 setHostnameAsFQDN b
@@ -927,7 +929,7 @@ terminationGracePeriodSeconds l
 tolerations [@163]
 topologySpreadConstraints [@162]
 volumes [@114]
-workloadRef @203 35-35
+workloadRef @206 35-35
 :core.v1.Volume
 awsElasticBlockStore @161
 azureDisk @160
@@ -1239,19 +1241,20 @@ args [s]
 command [s]
 env [@173]
 envFrom [@178]
+hostCgroupNamespace b 38-
 image s
 imagePullPolicy s
-lifecycle @199
-livenessProbe @193
+lifecycle @202
+livenessProbe @196
 name* s
 ports [@184]
-readinessProbe @193
+readinessProbe @196
 resizePolicy [@183]
-resources @191
+resources @194
 restartPolicy s
 restartPolicyRules [@181] 34-
 securityContext @185
-startupProbe @193
+startupProbe @196
 stdin b
 stdinOnce b
 targetContainerName s
@@ -1323,15 +1326,16 @@ name s
 protocol s
 :core.v1.SecurityContext
 allowPrivilegeEscalation b
-appArmorProfile @190
-capabilities @189
+appArmorProfile @193
+capabilities @192
+cgroupOptions @191 38-
 privileged b
 procMount s
 readOnlyRootFilesystem b
 runAsGroup l
 runAsNonRoot b
 runAsUser l
-seLinuxOptions @188
+seLinuxOptions @190
 seccompProfile @187
 windowsOptions @186
 :core.v1.WindowsSecurityContextOptions
@@ -1341,12 +1345,21 @@ hostProcess b
 runAsUserName s
 :core.v1.SeccompProfile
 localhostProfile s
+oci @188 38-
 type* s
+:core.v1.SecurityProfileOCI
+baseProfile @189 38-
+ref s 38-
+:core.v1.SecurityProfileOCIBase
+localhostProfile s 38-
+type s 38-
 :core.v1.SELinuxOptions
 level s
 role s
 type s
 user s
+:core.v1.CgroupOptions
+mountMode s 38-
 :core.v1.Capabilities
 add [s]
 drop [s]
@@ -1354,21 +1367,21 @@ drop [s]
 localhostProfile s
 type* s
 :core.v1.ResourceRequirements
-claims [@192]
+claims [@195]
 limits {q}
 requests {q}
 :core.v1.ResourceClaim
 name* s
 request s 31-
 :core.v1.Probe
-exec @198
+exec @201
 failureThreshold i
-grpc @197
-httpGet @195
+grpc @200
+httpGet @198
 initialDelaySeconds i
 periodSeconds i
 successThreshold i
-tcpSocket @194
+tcpSocket @197
 terminationGracePeriodSeconds l
 timeoutSeconds i
 :core.v1.TCPSocketAction
@@ -1376,7 +1389,7 @@ host s
 port* o
 :core.v1.HTTPGetAction
 host s
-httpHeaders [@196]
+httpHeaders [@199]
 path s
 port* o
 protocol s 37-
@@ -1391,14 +1404,14 @@ service s
 :core.v1.ExecAction
 command [s]
 :core.v1.Lifecycle
-postStart @200
-preStop @200
+postStart @203
+preStop @203
 stopSignal s 33-
 :core.v1.LifecycleHandler
-exec @198
-httpGet @195
-sleep @201
-tcpSocket @194
+exec @201
+httpGet @198
+sleep @204
+tcpSocket @197
 :core.v1.SleepAction
 seconds l
 :core.v1.Container
@@ -1406,19 +1419,20 @@ args [s]
 command [s]
 env [@173]
 envFrom [@178]
+hostCgroupNamespace b 38-
 image s
 imagePullPolicy s
-lifecycle @199
-livenessProbe @193
+lifecycle @202
+livenessProbe @196
 name* s
 ports [@184]
-readinessProbe @193
+readinessProbe @196
 resizePolicy [@183]
-resources @191
+resources @194
 restartPolicy s
 restartPolicyRules [@181] 34-
 securityContext @185
-startupProbe @193
+startupProbe @196
 stdin b
 stdinOnce b
 terminationMessagePath s
@@ -1432,18 +1446,18 @@ name* s 35-35
 podGroup* s 35-35
 podGroupReplicaKey s 35-35
 :core.v1.PodSecurityContext
-appArmorProfile @190
+appArmorProfile @193
 fsGroup l
 fsGroupChangePolicy s
 runAsGroup l
 runAsNonRoot b
 runAsUser l
 seLinuxChangePolicy s 32-
-seLinuxOptions @188
+seLinuxOptions @190
 seccompProfile @187
 supplementalGroups [l]
 supplementalGroupsPolicy s 31-
-sysctls [@205]
+sysctls [@208]
 windowsOptions @186
 :core.v1.Sysctl
 name* s
@@ -1454,20 +1468,20 @@ podGroupName s 36-
 name* s
 :core.v1.PodDNSConfig
 nameservers [s]
-options [@209]
+options [@212]
 searches [s]
 :core.v1.PodDNSConfigOption
 name s
 value s
 :core.v1.Affinity
-nodeAffinity @215
-podAffinity @214
-podAntiAffinity @211
+nodeAffinity @218
+podAffinity @217
+podAntiAffinity @214
 :core.v1.PodAntiAffinity
-preferredDuringSchedulingIgnoredDuringExecution [@212]
-requiredDuringSchedulingIgnoredDuringExecution [@213]
+preferredDuringSchedulingIgnoredDuringExecution [@215]
+requiredDuringSchedulingIgnoredDuringExecution [@216]
 :core.v1.WeightedPodAffinityTerm
-podAffinityTerm* @213
+podAffinityTerm* @216
 weight* i
 :core.v1.PodAffinityTerm
 labelSelector @13
@@ -1477,25 +1491,25 @@ namespaceSelector @13
 namespaces [s]
 topologyKey* s
 :core.v1.PodAffinity
-preferredDuringSchedulingIgnoredDuringExecution [@212]
-requiredDuringSchedulingIgnoredDuringExecution [@213]
+preferredDuringSchedulingIgnoredDuringExecution [@215]
+requiredDuringSchedulingIgnoredDuringExecution [@216]
 :core.v1.NodeAffinity
-preferredDuringSchedulingIgnoredDuringExecution [@216]
-requiredDuringSchedulingIgnoredDuringExecution @219
+preferredDuringSchedulingIgnoredDuringExecution [@219]
+requiredDuringSchedulingIgnoredDuringExecution @222
 :core.v1.PreferredSchedulingTerm
-preference @217
+preference @220
 weight* i
 :core.v1.NodeSelectorTerm
-matchExpressions [@218]
-matchFields [@218]
+matchExpressions [@221]
+matchFields [@221]
 :core.v1.NodeSelectorRequirement
 key* s
 operator* s
 values [s]
 :core.v1.NodeSelector
-nodeSelectorTerms* [@217]
+nodeSelectorTerms* [@220]
 :apps.v1.DaemonSetUpdateStrategy
-rollingUpdate @221
+rollingUpdate @224
 type s
 :apps.v1.RollingUpdateDaemonSet
 maxSurge o
@@ -1509,7 +1523,7 @@ metadata @19
 apiVersion s
 kind s
 metadata @1
-spec @224
+spec @227
 status a
 :apps.v1.DeploymentSpec
 minReadySeconds i
@@ -1517,25 +1531,31 @@ paused b
 progressDeadlineSeconds i
 replicas i
 revisionHistoryLimit i
+scheduling @230 38-
 selector* @13
-strategy @225
+strategy @228
 template* @112
 :apps.v1.DeploymentStrategy
-rollingUpdate @226
+rollingUpdate @229
 type s
 :apps.v1.RollingUpdateDeployment
 maxSurge o
 maxUnavailable o
+:apps.v1.DeploymentSchedulingConfiguration
+disruptionMode a 38-
+resourceClaims [a] 38-
+schedulingConstraints a 38-
+schedulingPolicy a 38-
 :apps.v1.DeploymentList
 apiVersion s
-items* [@223]
+items* [@226]
 kind s
 metadata @19
 :apps.v1.ReplicaSet
 apiVersion s
 kind s
 metadata @1
-spec @229
+spec @233
 status a
 :apps.v1.ReplicaSetSpec
 minReadySeconds i
@@ -1544,27 +1564,27 @@ selector* @13
 template @112
 :apps.v1.ReplicaSetList
 apiVersion s
-items* [@228]
+items* [@232]
 kind s
 metadata @19
 :apps.v1.StatefulSet
 apiVersion s
 kind s
 metadata @1
-spec @232
+spec @236
 status a
 :apps.v1.StatefulSetSpec
 minReadySeconds i
-ordinals @237
-persistentVolumeClaimRetentionPolicy @236
+ordinals @241
+persistentVolumeClaimRetentionPolicy @240
 podManagementPolicy s
 replicas i
 revisionHistoryLimit i
 selector* @13
 serviceName s
 template* @112
-updateStrategy @234
-volumeClaimTemplates [@233]
+updateStrategy @238
+volumeClaimTemplates [@237]
 :core.v1.PersistentVolumeClaim
 apiVersion s
 kind s
@@ -1572,7 +1592,7 @@ metadata @1
 spec @149
 status a
 :apps.v1.StatefulSetUpdateStrategy
-rollingUpdate @235
+rollingUpdate @239
 type s
 :apps.v1.RollingUpdateStatefulSetStrategy
 maxUnavailable o
@@ -1584,7 +1604,7 @@ whenScaled s
 start i
 :apps.v1.StatefulSetList
 apiVersion s
-items* [@231]
+items* [@235]
 kind s
 metadata @19
 :authentication.v1.SelfSubjectReview
@@ -1596,12 +1616,12 @@ status a
 apiVersion s
 kind s
 metadata @1
-spec @241
+spec @245
 status a
 :authentication.v1.TokenRequestSpec
 attestations {[s]} 37-
 audiences [s]
-boundObjectRef @242
+boundObjectRef @246
 expirationSeconds l
 :authentication.v1.BoundObjectReference
 apiVersion s
@@ -1612,7 +1632,7 @@ uid s
 apiVersion s
 kind s
 metadata @1
-spec* @244
+spec* @248
 status a
 :authentication.v1.TokenReviewSpec
 audiences [s]
@@ -1631,19 +1651,20 @@ status a -32
 apiVersion s
 kind s
 metadata @1
-spec* @248
+spec* @252
 status a
 :authorization.v1.SubjectAccessReviewSpec
+authorizationOptions @258 38-
 extra {[s]}
 groups [s]
-nonResourceAttributes @253
-resourceAttributes @249
+nonResourceAttributes @257
+resourceAttributes @253
 uid s
 user s
 :authorization.v1.ResourceAttributes
-fieldSelector @251 31-
+fieldSelector @255 31-
 group s
-labelSelector @250 31-
+labelSelector @254 31-
 name s
 namespace s
 resource s
@@ -1655,7 +1676,7 @@ rawSelector s 31-
 requirements [@14] 31-
 :authorization.v1.FieldSelectorAttributes
 rawSelector s 31-
-requirements [@252] 31-
+requirements [@256] 31-
 :meta.v1.FieldSelectorRequirement
 key* s 31-
 operator* s 31-
@@ -1663,20 +1684,23 @@ values [s] 31-
 :authorization.v1.NonResourceAttributes
 path s
 verb s
+:authorization.v1.AuthorizationOptions
+handledDecisionTypes [s] 38-
 :authorization.v1.SelfSubjectAccessReview
 apiVersion s
 kind s
 metadata @1
-spec* @255
+spec* @260
 status a
 :authorization.v1.SelfSubjectAccessReviewSpec
-nonResourceAttributes @253
-resourceAttributes @249
+authorizationOptions @258 38-
+nonResourceAttributes @257
+resourceAttributes @253
 :authorization.v1.SelfSubjectRulesReview
 apiVersion s
 kind s
 metadata @1
-spec* @257
+spec* @262
 status a
 :authorization.v1.SelfSubjectRulesReviewSpec
 namespace s
@@ -1684,18 +1708,18 @@ namespace s
 apiVersion s
 kind s
 metadata @1
-spec* @248
+spec* @252
 status a
 :autoscaling.v1.HorizontalPodAutoscaler
 apiVersion s
 kind s
 metadata @1
-spec @260
+spec @265
 status a
 :autoscaling.v1.HorizontalPodAutoscalerSpec
 maxReplicas* i
 minReplicas i
-scaleTargetRef* @261
+scaleTargetRef* @266
 targetCPUUtilizationPercentage i
 :autoscaling.v1.CrossVersionObjectReference
 apiVersion s
@@ -1703,14 +1727,14 @@ kind* s
 name* s
 :autoscaling.v1.HorizontalPodAutoscalerList
 apiVersion s
-items* [@259]
+items* [@264]
 kind s
 metadata @19
 :autoscaling.v1.Scale
 apiVersion s
 kind s
 metadata @1
-spec @264
+spec @269
 status a
 :autoscaling.v1.ScaleSpec
 replicas i
@@ -1718,55 +1742,55 @@ replicas i
 apiVersion s
 kind s
 metadata @1
-spec @266
+spec @271
 status a
 :autoscaling.v2.HorizontalPodAutoscalerSpec
-behavior @276
+behavior @281
 maxReplicas* i
-metrics [@267]
+metrics [@272]
 minReplicas i
-scaleTargetRef* @273
+scaleTargetRef* @278
 :autoscaling.v2.MetricSpec
-containerResource @275
-external @274
-object @272
-pods @270
-resource @268
+containerResource @280
+external @279
+object @277
+pods @275
+resource @273
 type* s
 :autoscaling.v2.ResourceMetricSource
 name* s
-target* @269
+target* @274
 :autoscaling.v2.MetricTarget
 averageUtilization i
 averageValue q
 type* s
 value q
 :autoscaling.v2.PodsMetricSource
-metric* @271
-target* @269
+metric* @276
+target* @274
 :autoscaling.v2.MetricIdentifier
 name* s
 selector @13
 :autoscaling.v2.ObjectMetricSource
-describedObject* @273
-metric* @271
-target* @269
+describedObject* @278
+metric* @276
+target* @274
 :autoscaling.v2.CrossVersionObjectReference
 apiVersion s
 kind* s
 name* s
 :autoscaling.v2.ExternalMetricSource
-metric* @271
-target* @269
+metric* @276
+target* @274
 :autoscaling.v2.ContainerResourceMetricSource
 container* s
 name* s
-target* @269
+target* @274
 :autoscaling.v2.HorizontalPodAutoscalerBehavior
-scaleDown @277
-scaleUp @277
+scaleDown @282
+scaleUp @282
 :autoscaling.v2.HPAScalingRules
-policies [@278]
+policies [@283]
 selectPolicy s
 stabilizationWindowSeconds i
 tolerance q 33-
@@ -1776,19 +1800,19 @@ type* s
 value* i
 :autoscaling.v2.HorizontalPodAutoscalerList
 apiVersion s
-items* [@265]
+items* [@270]
 kind s
 metadata @19
 :batch.v1.CronJob
 apiVersion s
 kind s
 metadata @1
-spec @281
+spec @286
 status a
 :batch.v1.CronJobSpec
 concurrencyPolicy s
 failedJobsHistoryLimit i
-jobTemplate* @282
+jobTemplate* @287
 schedule* s
 startingDeadlineSeconds l
 successfulJobsHistoryLimit i
@@ -1796,7 +1820,7 @@ suspend b
 timeZone s
 :batch.v1.JobTemplateSpec
 metadata @1
-spec @283
+spec @288
 :batch.v1.JobSpec
 activeDeadlineSeconds l
 backoffLimit i
@@ -1807,25 +1831,26 @@ managedBy s
 manualSelector b
 maxFailedIndexes i
 parallelism i
-podFailurePolicy @286
+podFailurePolicy @291
 podReplacementPolicy s
-scheduling @290 37-
+scheduling @295 37-
 selector @13
-successPolicy @284
+successPolicy @289
 suspend b
 template* @112
 ttlSecondsAfterFinished i
 :batch.v1.SuccessPolicy
-rules* [@285]
+rules* [@290]
 :batch.v1.SuccessPolicyRule
 succeededCount i
 succeededIndexes s
 :batch.v1.PodFailurePolicy
-rules [@287]
+rules [@292]
 :batch.v1.PodFailurePolicyRule
 action* s
-onExitCodes @289
-onPodConditions [@288]
+name s 38-
+onExitCodes @294
+onPodConditions [@293]
 :batch.v1.PodFailurePolicyOnPodConditionsPattern
 status s
 type* s
@@ -1834,21 +1859,21 @@ containerName s
 operator* s
 values* [i]
 :batch.v1.JobSchedulingConfiguration
-disruptionMode @296 37-
-resourceClaims [@291] 37-
-schedulingConstraints @294 37-
-schedulingPolicy @292 37-
+disruptionMode @301 37-
+resourceClaims [@296] 37-
+schedulingConstraints @299 37-
+schedulingPolicy @297 37-
 :scheduling.v1alpha3.WorkloadPodGroupResourceClaim
 name* s 37-
 resourceClaimName s 37-
 resourceClaimTemplateName s 37-
 :scheduling.v1alpha3.WorkloadPodGroupSchedulingPolicy
 basic a 37-
-gang @293 37-
+gang @298 37-
 :scheduling.v1alpha3.WorkloadPodGroupGangSchedulingPolicy
 minCount i 37-
 :scheduling.v1alpha3.WorkloadPodGroupSchedulingConstraints
-topology [@295] 37-
+topology [@300] 37-
 :scheduling.v1alpha3.TopologyConstraint
 key* s 37-
 :scheduling.v1alpha3.WorkloadPodGroupDisruptionMode
@@ -1856,25 +1881,25 @@ all a 37-
 single a 37-
 :batch.v1.CronJobList
 apiVersion s
-items* [@280]
+items* [@285]
 kind s
 metadata @19
 :batch.v1.Job
 apiVersion s
 kind s
 metadata @1
-spec @283
+spec @288
 status a
 :batch.v1.JobList
 apiVersion s
-items* [@298]
+items* [@303]
 kind s
 metadata @19
 :certificates.v1.CertificateSigningRequest
 apiVersion s
 kind s
 metadata @1
-spec* @301
+spec* @306
 status a
 :certificates.v1.CertificateSigningRequestSpec
 expirationSeconds l
@@ -1887,27 +1912,27 @@ usages [s]
 username s
 :certificates.v1.CertificateSigningRequestList
 apiVersion s
-items* [@300]
+items* [@305]
 kind s
 metadata @19
 :certificates.v1.ClusterTrustBundle
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec* @304 37-
+spec* @309 37-
 :certificates.v1.ClusterTrustBundleSpec
 signerName s 37-
 trustBundle* s 37-
 :certificates.v1.ClusterTrustBundleList
 apiVersion s 37-
-items* [@303] 37-
+items* [@308] 37-
 kind s 37-
 metadata @19 37-
 :certificates.v1.PodCertificateRequest
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec* @307 37-
+spec* @312 37-
 status a 37-
 :certificates.v1.PodCertificateRequestSpec
 maxExpirationSeconds i 37-
@@ -1922,27 +1947,27 @@ stubPKCS10Request* s 37-
 unverifiedUserAnnotations {s} 37-
 :certificates.v1.PodCertificateRequestList
 apiVersion s 37-
-items* [@306] 37-
+items* [@311] 37-
 kind s 37-
 metadata @19 37-
 :certificates.v1alpha1.ClusterTrustBundle
 apiVersion s -36
 kind s -36
 metadata @1 -36
-spec* @310 -36
+spec* @315 -36
 :certificates.v1alpha1.ClusterTrustBundleSpec
 signerName s -36
 trustBundle* s -36
 :certificates.v1alpha1.ClusterTrustBundleList
 apiVersion s -36
-items* [@309] -36
+items* [@314] -36
 kind s -36
 metadata @19 -36
 :certificates.v1alpha1.PodCertificateRequest
 apiVersion s 34-34
 kind s 34-34
 metadata @1 34-34
-spec* @313 34-34
+spec* @318 34-34
 status a 34-34
 :certificates.v1alpha1.PodCertificateRequestSpec
 maxExpirationSeconds i 34-34
@@ -1957,27 +1982,27 @@ serviceAccountUID* s 34-34
 signerName* s 34-34
 :certificates.v1alpha1.PodCertificateRequestList
 apiVersion s 34-34
-items* [@312] 34-34
+items* [@317] 34-34
 kind s 34-34
 metadata @19 34-34
 :certificates.v1beta1.ClusterTrustBundle
 apiVersion s 33-
 kind s 33-
 metadata @1 33-
-spec* @316 33-
+spec* @321 33-
 :certificates.v1beta1.ClusterTrustBundleSpec
 signerName s 33-
 trustBundle* s 33-
 :certificates.v1beta1.ClusterTrustBundleList
 apiVersion s 33-
-items* [@315] 33-
+items* [@320] 33-
 kind s 33-
 metadata @19 33-
 :certificates.v1beta1.PodCertificateRequest
 apiVersion s 35-
 kind s 35-
 metadata @1 35-
-spec* @319 35-
+spec* @324 35-
 status a 35-
 :certificates.v1beta1.PodCertificateRequestSpec
 maxExpirationSeconds i 35-
@@ -1994,14 +2019,14 @@ stubPKCS10Request* s 36-
 unverifiedUserAnnotations {s} 35-
 :certificates.v1beta1.PodCertificateRequestList
 apiVersion s 35-
-items* [@318] 35-
+items* [@323] 35-
 kind s 35-
 metadata @19 35-
 :coordination.v1.Lease
 apiVersion s
 kind s
 metadata @1
-spec @322
+spec @327
 :coordination.v1.LeaseSpec
 acquireTime s
 holderIdentity s
@@ -2012,14 +2037,14 @@ renewTime s
 strategy s 31-
 :coordination.v1.LeaseList
 apiVersion s
-items* [@321]
+items* [@326]
 kind s
 metadata @19
 :coordination.v1alpha1.LeaseCandidate
 apiVersion s 31-31
 kind s 31-31
 metadata @1 31-31
-spec @325 31-31
+spec @330 31-31
 :coordination.v1alpha1.LeaseCandidateSpec
 binaryVersion s 31-31
 emulationVersion s 31-31
@@ -2029,14 +2054,14 @@ preferredStrategies* [s] 31-31
 renewTime s 31-31
 :coordination.v1alpha1.LeaseCandidateList
 apiVersion s 31-31
-items* [@324] 31-31
+items* [@329] 31-31
 kind s 31-31
 metadata @19 31-31
 :coordination.v1alpha2.LeaseCandidate
 apiVersion s 32-
 kind s 32-
 metadata @1 32-
-spec @328 32-
+spec @333 32-
 :coordination.v1alpha2.LeaseCandidateSpec
 binaryVersion* s 32-
 emulationVersion s 32-
@@ -2046,14 +2071,14 @@ renewTime s 32-
 strategy* s 32-
 :coordination.v1alpha2.LeaseCandidateList
 apiVersion s 32-
-items* [@327] 32-
+items* [@332] 32-
 kind s 32-
 metadata @19 32-
 :coordination.v1beta1.LeaseCandidate
 apiVersion s 33-
 kind s 33-
 metadata @1 33-
-spec @331 33-
+spec @336 33-
 :coordination.v1beta1.LeaseCandidateSpec
 binaryVersion* s 33-
 emulationVersion s 33-
@@ -2063,14 +2088,14 @@ renewTime s 33-
 strategy* s 33-
 :coordination.v1beta1.LeaseCandidateList
 apiVersion s 33-
-items* [@330] 33-
+items* [@335] 33-
 kind s 33-
 metadata @19 33-
 :core.v1.Binding
 apiVersion s
 kind s
 metadata @1
-target* @334
+target* @339
 :core.v1.ObjectReference
 apiVersion s
 fieldPath s
@@ -2081,7 +2106,7 @@ resourceVersion s
 uid s
 :core.v1.ComponentStatus
 apiVersion s
-conditions [@336]
+conditions [@341]
 kind s
 metadata @1
 :core.v1.ComponentCondition
@@ -2091,7 +2116,7 @@ status* s
 type* s
 :core.v1.ComponentStatusList
 apiVersion s
-items* [@335]
+items* [@340]
 kind s
 metadata @19
 :core.v1.ConfigMap
@@ -2103,18 +2128,18 @@ kind s
 metadata @1
 :core.v1.ConfigMapList
 apiVersion s
-items* [@338]
+items* [@343]
 kind s
 metadata @19
 :core.v1.Endpoints
 apiVersion s
 kind s
 metadata @1
-subsets [@341]
+subsets [@346]
 :core.v1.EndpointSubset
-addresses [@343]
-notReadyAddresses [@343]
-ports [@342]
+addresses [@348]
+notReadyAddresses [@348]
+ports [@347]
 :core.v1.EndpointPort
 appProtocol s
 name s
@@ -2124,10 +2149,10 @@ protocol s
 hostname s
 ip* s
 nodeName s
-targetRef @334
+targetRef @339
 :core.v1.EndpointsList
 apiVersion s
-items* [@340]
+items* [@345]
 kind s
 metadata @19
 :core.v1.Event
@@ -2136,17 +2161,17 @@ apiVersion s
 count l
 eventTime s
 firstTimestamp s
-involvedObject* @334
+involvedObject* @339
 kind s
 lastTimestamp s
 message s
 metadata* @1
 reason s
-related @334
+related @339
 reportingComponent s
 reportingInstance s
-series @347
-source @346
+series @352
+source @351
 type s
 :core.v1.EventSource
 component s
@@ -2156,16 +2181,16 @@ count l
 lastObservedTime s
 :core.v1.EventList
 apiVersion s
-items* [@345]
+items* [@350]
 kind s
 metadata @19
 :core.v1.LimitRange
 apiVersion s
 kind s
 metadata @1
-spec @350
+spec @355
 :core.v1.LimitRangeSpec
-limits [@351]
+limits [@356]
 :core.v1.LimitRangeItem
 default {q}
 defaultRequest {q}
@@ -2175,36 +2200,36 @@ min {q}
 type* s
 :core.v1.LimitRangeList
 apiVersion s
-items* [@349]
+items* [@354]
 kind s
 metadata @19
 :core.v1.Namespace
 apiVersion s
 kind s
 metadata @1
-spec @354
+spec @359
 status a
 :core.v1.NamespaceSpec
 finalizers [s]
 :core.v1.NamespaceList
 apiVersion s
-items* [@353]
+items* [@358]
 kind s
 metadata @19
 :core.v1.Node
 apiVersion s
 kind s
 metadata @1
-spec @357
+spec @362
 status a
 :core.v1.NodeSpec
-configSource @360
+configSource @365
 externalID s
 podCIDR s
 podCIDRs [s]
-podPreemptionPolicy @359 37-
+podPreemptionPolicy @364 37-
 providerID s
-taints [@358]
+taints [@363]
 unschedulable b
 :core.v1.Taint
 effect* s
@@ -2214,7 +2239,7 @@ value s
 :core.v1.NodePodPreemptionPolicy
 disableResizePreemption [s] 37-
 :core.v1.NodeConfigSource
-configMap @361
+configMap @366
 :core.v1.ConfigMapNodeConfigSource
 kubeletConfigKey* s
 name* s
@@ -2223,53 +2248,53 @@ resourceVersion s
 uid s
 :core.v1.NodeList
 apiVersion s
-items* [@356]
+items* [@361]
 kind s
 metadata @19
 :core.v1.PersistentVolume
 apiVersion s
 kind s
 metadata @1
-spec @364
+spec @369
 status a
 :core.v1.PersistentVolumeSpec
 accessModes [s]
 awsElasticBlockStore @161
 azureDisk @160
-azureFile @377
+azureFile @382
 capacity {q}
-cephfs @375
-cinder @374
-claimRef @334
-csi @376
+cephfs @380
+cinder @379
+claimRef @339
+csi @381
 fc @146
-flexVolume @373
+flexVolume @378
 flocker @144
 gcePersistentDisk @143
-glusterfs @372
+glusterfs @377
 hostPath @140
-iscsi @371
-local @370
+iscsi @376
+local @375
 mountOptions [s]
 nfs @137
-nodeAffinity @365
+nodeAffinity @370
 persistentVolumeReclaimPolicy s
 photonPersistentDisk @135
 portworxVolume @134
 quobyte @122
-rbd @369
-scaleIO @367
+rbd @374
+scaleIO @372
 storageClassName s
-storageos @366
+storageos @371
 volumeAttributesClassName s
 volumeMode s
 vsphereVolume @115
 :core.v1.VolumeNodeAffinity
-required @219
+required @222
 :core.v1.StorageOSPersistentVolumeSource
 fsType s
 readOnly b
-secretRef @334
+secretRef @339
 volumeName s
 volumeNamespace s
 :core.v1.ScaleIOPersistentVolumeSource
@@ -2277,7 +2302,7 @@ fsType s
 gateway* s
 protectionDomain s
 readOnly b
-secretRef* @368
+secretRef* @373
 sslEnabled b
 storageMode s
 storagePool s
@@ -2293,7 +2318,7 @@ keyring s
 monitors* [s]
 pool s
 readOnly b
-secretRef @368
+secretRef @373
 user s
 :core.v1.LocalVolumeSource
 fsType s
@@ -2308,7 +2333,7 @@ iscsiInterface s
 lun i
 portals [s]
 readOnly b
-secretRef @368
+secretRef @373
 targetPortal* s
 :core.v1.GlusterfsPersistentVolumeSource
 endpoints* s
@@ -2320,27 +2345,27 @@ driver* s
 fsType s
 options {s}
 readOnly b
-secretRef @368
+secretRef @373
 :core.v1.CinderPersistentVolumeSource
 fsType s
 readOnly b
-secretRef @368
+secretRef @373
 volumeID* s
 :core.v1.CephFSPersistentVolumeSource
 monitors* [s]
 path s
 readOnly b
 secretFile s
-secretRef @368
+secretRef @373
 user s
 :core.v1.CSIPersistentVolumeSource
-controllerExpandSecretRef @368
-controllerPublishSecretRef @368
+controllerExpandSecretRef @373
+controllerPublishSecretRef @373
 driver* s
 fsType s
-nodeExpandSecretRef @368
-nodePublishSecretRef @368
-nodeStageSecretRef @368
+nodeExpandSecretRef @373
+nodePublishSecretRef @373
+nodeStageSecretRef @373
 readOnly b
 volumeAttributes {s}
 volumeHandle* s
@@ -2351,12 +2376,12 @@ secretNamespace s
 shareName* s
 :core.v1.PersistentVolumeClaimList
 apiVersion s
-items* [@233]
+items* [@237]
 kind s
 metadata @19
 :core.v1.PersistentVolumeList
 apiVersion s
-items* [@363]
+items* [@368]
 kind s
 metadata @19
 :core.v1.Pod
@@ -2367,7 +2392,7 @@ spec @113
 status a
 :core.v1.PodList
 apiVersion s
-items* [@380]
+items* [@385]
 kind s
 metadata @19
 :core.v1.PodTemplate
@@ -2377,14 +2402,14 @@ metadata @1
 template @112
 :core.v1.PodTemplateList
 apiVersion s
-items* [@382]
+items* [@387]
 kind s
 metadata @19
 :core.v1.ReplicationController
 apiVersion s
 kind s
 metadata @1
-spec @385
+spec @390
 status a
 :core.v1.ReplicationControllerSpec
 minReadySeconds i
@@ -2393,28 +2418,28 @@ selector {s}
 template @112
 :core.v1.ReplicationControllerList
 apiVersion s
-items* [@384]
+items* [@389]
 kind s
 metadata @19
 :core.v1.ResourceQuota
 apiVersion s
 kind s
 metadata @1
-spec @388
+spec @393
 status a
 :core.v1.ResourceQuotaSpec
 hard {q}
-scopeSelector @389
+scopeSelector @394
 scopes [s]
 :core.v1.ScopeSelector
-matchExpressions [@390]
+matchExpressions [@395]
 :core.v1.ScopedResourceSelectorRequirement
 operator* s
 scopeName* s
 values [s]
 :core.v1.ResourceQuotaList
 apiVersion s
-items* [@387]
+items* [@392]
 kind s
 metadata @19
 :core.v1.Secret
@@ -2427,14 +2452,14 @@ stringData {s}
 type s
 :core.v1.SecretList
 apiVersion s
-items* [@392]
+items* [@397]
 kind s
 metadata @19
 :core.v1.Service
 apiVersion s
 kind s
 metadata @1
-spec @395
+spec @400
 status a
 :core.v1.ServiceSpec
 allocateLoadBalancerNodePorts b
@@ -2450,11 +2475,11 @@ ipFamilyPolicy s
 loadBalancerClass s
 loadBalancerIP s
 loadBalancerSourceRanges [s]
-ports [@396]
+ports [@401]
 publishNotReadyAddresses b
 selector {s}
 sessionAffinity s
-sessionAffinityConfig @397
+sessionAffinityConfig @402
 trafficDistribution s
 type s
 :core.v1.ServicePort
@@ -2465,7 +2490,7 @@ port* i
 protocol s
 targetPort o
 :core.v1.SessionAffinityConfig
-clientIP @398
+clientIP @403
 :core.v1.ClientIPConfig
 timeoutSeconds i
 :core.v1.ServiceAccount
@@ -2474,36 +2499,36 @@ automountServiceAccountToken b
 imagePullSecrets [@117]
 kind s
 metadata @1
-secrets [@334]
+secrets [@339]
 :core.v1.ServiceAccountList
 apiVersion s
-items* [@399]
+items* [@404]
 kind s
 metadata @19
 :core.v1.ServiceList
 apiVersion s
-items* [@394]
+items* [@399]
 kind s
 metadata @19
 :discovery.v1.EndpointSlice
 addressType* s
 apiVersion s
-endpoints [@403]
+endpoints [@408]
 kind s
 metadata @1
-ports [@408]
+ports [@413]
 :discovery.v1.Endpoint
 addresses* [s]
-conditions @407
+conditions @412
 deprecatedTopology {s}
-hints @404
+hints @409
 hostname s
 nodeName s
-targetRef @334
+targetRef @339
 zone s
 :discovery.v1.EndpointHints
-forNodes [@406] 33-
-forZones [@405]
+forNodes [@411] 33-
+forZones [@410]
 :discovery.v1.ForZone
 name* s
 :discovery.v1.ForNode
@@ -2519,7 +2544,7 @@ port i
 protocol s
 :discovery.v1.EndpointSliceList
 apiVersion s
-items* [@402]
+items* [@407]
 kind s
 metadata @19
 :events.v1.Event
@@ -2528,46 +2553,46 @@ apiVersion s
 deprecatedCount i
 deprecatedFirstTimestamp s
 deprecatedLastTimestamp s
-deprecatedSource @346
+deprecatedSource @351
 eventTime* s
 kind s
 metadata @1
 note s
 reason s
-regarding @334
-related @334
+regarding @339
+related @339
 reportingController s
 reportingInstance s
-series @411
+series @416
 type s
 :events.v1.EventSeries
 count* l
 lastObservedTime* s
 :events.v1.EventList
 apiVersion s
-items* [@410]
+items* [@415]
 kind s
 metadata @19
 :flowcontrol.v1.FlowSchema
 apiVersion s
 kind s
 metadata @1
-spec @414
+spec @419
 status a
 :flowcontrol.v1.FlowSchemaSpec
-distinguisherMethod @423
+distinguisherMethod @428
 matchingPrecedence i
-priorityLevelConfiguration* @422
-rules [@415]
+priorityLevelConfiguration* @427
+rules [@420]
 :flowcontrol.v1.PolicyRulesWithSubjects
-nonResourceRules [@421]
-resourceRules [@420]
-subjects* [@416]
+nonResourceRules [@426]
+resourceRules [@425]
+subjects* [@421]
 :flowcontrol.v1.Subject
-group @419
+group @424
 kind* s
-serviceAccount @418
-user @417
+serviceAccount @423
+user @422
 :flowcontrol.v1.UserSubject
 name* s
 :flowcontrol.v1.ServiceAccountSubject
@@ -2590,26 +2615,26 @@ name* s
 type* s
 :flowcontrol.v1.FlowSchemaList
 apiVersion s
-items* [@413]
+items* [@418]
 kind s
 metadata @19
 :flowcontrol.v1.PriorityLevelConfiguration
 apiVersion s
 kind s
 metadata @1
-spec @426
+spec @431
 status a
 :flowcontrol.v1.PriorityLevelConfigurationSpec
-exempt @430
-limited @427
+exempt @435
+limited @432
 type* s
 :flowcontrol.v1.LimitedPriorityLevelConfiguration
 borrowingLimitPercent i
 lendablePercent i
-limitResponse @428
+limitResponse @433
 nominalConcurrencyShares i
 :flowcontrol.v1.LimitResponse
-queuing @429
+queuing @434
 type* s
 :flowcontrol.v1.QueuingConfiguration
 handSize i
@@ -2620,29 +2645,29 @@ lendablePercent i
 nominalConcurrencyShares i
 :flowcontrol.v1.PriorityLevelConfigurationList
 apiVersion s
-items* [@425]
+items* [@430]
 kind s
 metadata @19
 :flowcontrol.v1beta3.FlowSchema
 apiVersion s -31
 kind s -31
 metadata @1 -31
-spec @433 -31
+spec @438 -31
 status a -31
 :flowcontrol.v1beta3.FlowSchemaSpec
-distinguisherMethod @442 -31
+distinguisherMethod @447 -31
 matchingPrecedence i -31
-priorityLevelConfiguration* @441 -31
-rules [@434] -31
+priorityLevelConfiguration* @446 -31
+rules [@439] -31
 :flowcontrol.v1beta3.PolicyRulesWithSubjects
-nonResourceRules [@440] -31
-resourceRules [@439] -31
-subjects* [@435] -31
+nonResourceRules [@445] -31
+resourceRules [@444] -31
+subjects* [@440] -31
 :flowcontrol.v1beta3.Subject
-group @438 -31
+group @443 -31
 kind* s -31
-serviceAccount @437 -31
-user @436 -31
+serviceAccount @442 -31
+user @441 -31
 :flowcontrol.v1beta3.UserSubject
 name* s -31
 :flowcontrol.v1beta3.ServiceAccountSubject
@@ -2665,26 +2690,26 @@ name* s -31
 type* s -31
 :flowcontrol.v1beta3.FlowSchemaList
 apiVersion s -31
-items* [@432] -31
+items* [@437] -31
 kind s -31
 metadata @19 -31
 :flowcontrol.v1beta3.PriorityLevelConfiguration
 apiVersion s -31
 kind s -31
 metadata @1 -31
-spec @445 -31
+spec @450 -31
 status a -31
 :flowcontrol.v1beta3.PriorityLevelConfigurationSpec
-exempt @449 -31
-limited @446 -31
+exempt @454 -31
+limited @451 -31
 type* s -31
 :flowcontrol.v1beta3.LimitedPriorityLevelConfiguration
 borrowingLimitPercent i -31
 lendablePercent i -31
-limitResponse @447 -31
+limitResponse @452 -31
 nominalConcurrencyShares i -31
 :flowcontrol.v1beta3.LimitResponse
-queuing @448 -31
+queuing @453 -31
 type* s -31
 :flowcontrol.v1beta3.QueuingConfiguration
 handSize i -31
@@ -2695,54 +2720,54 @@ lendablePercent i -31
 nominalConcurrencyShares i -31
 :flowcontrol.v1beta3.PriorityLevelConfigurationList
 apiVersion s -31
-items* [@444] -31
+items* [@449] -31
 kind s -31
 metadata @19 -31
 :lifecycle.v1alpha1.Eviction
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec* @452 37-
+spec* @457 37-
 status a 37-
 :lifecycle.v1alpha1.EvictionSpec
-target* @453 37-
+target* @458 37-
 :lifecycle.v1alpha1.EvictionTarget
-pod @454 37-
+pod @459 37-
 :lifecycle.v1alpha1.EvictionPodReference
 name* s 37-
 uid* s 37-
 :lifecycle.v1alpha1.EvictionList
 apiVersion s 37-
-items* [@451] 37-
+items* [@456] 37-
 kind s 37-
 metadata @19 37-
 :lifecycle.v1alpha1.EvictionRequest
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec* @457 37-
+spec* @462 37-
 status a 37-
 :lifecycle.v1alpha1.EvictionRequestSpec
 intent* s 37-
 requester* s 37-
-target* @458 37-
+target* @463 37-
 :lifecycle.v1alpha1.EvictionRequestTarget
-pod @459 37-
+pod @464 37-
 :lifecycle.v1alpha1.EvictionRequestPodReference
 name* s 37-
 uid* s 37-
 :lifecycle.v1alpha1.EvictionRequestList
 apiVersion s 37-
-items* [@456] 37-
+items* [@461] 37-
 kind s 37-
 metadata @19 37-
 :meta.v1.APIGroup
 apiVersion s
 kind s
 name* s
-preferredVersion @463
-serverAddressByClientCIDRs [@462]
-versions* [@463]
+preferredVersion @468
+serverAddressByClientCIDRs [@467]
+versions* [@468]
 :meta.v1.ServerAddressByClientCIDR
 clientCIDR* s
 serverAddress* s
@@ -2751,13 +2776,13 @@ groupVersion* s
 version* s
 :meta.v1.APIGroupList
 apiVersion s
-groups* [@461]
+groups* [@466]
 kind s
 :meta.v1.APIResourceList
 apiVersion s
 groupVersion* s
 kind s
-resources* [@466]
+resources* [@471]
 :meta.v1.APIResource
 categories [s]
 group s
@@ -2772,19 +2797,19 @@ version s
 :meta.v1.APIVersions
 apiVersion s
 kind s
-serverAddressByClientCIDRs* [@462]
+serverAddressByClientCIDRs* [@467]
 versions* [s]
 :meta.v1.Status
 apiVersion s
 code i
-details @469
+details @474
 kind s
 message s
 metadata @19
 reason s
 status s
 :meta.v1.StatusDetails
-causes [@470]
+causes [@475]
 group s
 kind s
 name s
@@ -2798,9 +2823,9 @@ reason s
 apiVersion s 33-
 kind s 33-
 metadata @1 33-
-spec @472 33-
+spec @477 33-
 :networking.v1.IPAddressSpec
-parentRef* @473 33-
+parentRef* @478 33-
 :networking.v1.ParentReference
 group s 33-
 name* s 33-
@@ -2808,38 +2833,38 @@ namespace s 33-
 resource* s 33-
 :networking.v1.IPAddressList
 apiVersion s 33-
-items* [@471] 33-
+items* [@476] 33-
 kind s 33-
 metadata @19 33-
 :networking.v1.Ingress
 apiVersion s
 kind s
 metadata @1
-spec @476
+spec @481
 status a
 :networking.v1.IngressSpec
-defaultBackend @481
+defaultBackend @486
 ingressClassName s
-rules [@478]
-tls [@477]
+rules [@483]
+tls [@482]
 :networking.v1.IngressTLS
 hosts [s]
 secretName s
 :networking.v1.IngressRule
 host s
-http @479
+http @484
 :networking.v1.HTTPIngressRuleValue
-paths* [@480]
+paths* [@485]
 :networking.v1.HTTPIngressPath
-backend* @481
+backend* @486
 path s
 pathType* s
 :networking.v1.IngressBackend
 resource @152
-service @482
+service @487
 :networking.v1.IngressServiceBackend
 name* s
-port @483
+port @488
 :networking.v1.ServiceBackendPort
 name s
 number i
@@ -2847,10 +2872,10 @@ number i
 apiVersion s
 kind s
 metadata @1
-spec @485
+spec @490
 :networking.v1.IngressClassSpec
 controller s
-parameters @486
+parameters @491
 :networking.v1.IngressClassParametersReference
 apiGroup s
 kind* s
@@ -2859,66 +2884,66 @@ namespace s
 scope s
 :networking.v1.IngressClassList
 apiVersion s
-items* [@484]
+items* [@489]
 kind s
 metadata @19
 :networking.v1.IngressList
 apiVersion s
-items* [@475]
+items* [@480]
 kind s
 metadata @19
 :networking.v1.NetworkPolicy
 apiVersion s
 kind s
 metadata @1
-spec @490
+spec @495
 :networking.v1.NetworkPolicySpec
-egress [@495]
-ingress [@491]
+egress [@500]
+ingress [@496]
 podSelector @13
 policyTypes [s]
 :networking.v1.NetworkPolicyIngressRule
-from [@493]
-ports [@492]
+from [@498]
+ports [@497]
 :networking.v1.NetworkPolicyPort
 endPort i
 port o
 protocol s
 :networking.v1.NetworkPolicyPeer
-ipBlock @494
+ipBlock @499
 namespaceSelector @13
 podSelector @13
 :networking.v1.IPBlock
 cidr* s
 except [s]
 :networking.v1.NetworkPolicyEgressRule
-ports [@492]
-to [@493]
+ports [@497]
+to [@498]
 :networking.v1.NetworkPolicyList
 apiVersion s
-items* [@489]
+items* [@494]
 kind s
 metadata @19
 :networking.v1.ServiceCIDR
 apiVersion s 33-
 kind s 33-
 metadata @1 33-
-spec @498 33-
+spec @503 33-
 status a 33-
 :networking.v1.ServiceCIDRSpec
 cidrs [s] 33-
 :networking.v1.ServiceCIDRList
 apiVersion s 33-
-items* [@497] 33-
+items* [@502] 33-
 kind s 33-
 metadata @19 33-
 :networking.v1alpha1.IPAddress
 apiVersion s -30
 kind s -30
 metadata @1 -30
-spec @501 -30
+spec @506 -30
 :networking.v1alpha1.IPAddressSpec
-parentRef* @502 -30
+parentRef* @507 -30
 :networking.v1alpha1.ParentReference
 group s -30
 name* s -30
@@ -2926,29 +2951,29 @@ namespace s -30
 resource* s -30
 :networking.v1alpha1.IPAddressList
 apiVersion s -30
-items* [@500] -30
+items* [@505] -30
 kind s -30
 metadata @19 -30
 :networking.v1alpha1.ServiceCIDR
 apiVersion s -30
 kind s -30
 metadata @1 -30
-spec @505 -30
+spec @510 -30
 status a -30
 :networking.v1alpha1.ServiceCIDRSpec
 cidrs [s] -30
 :networking.v1alpha1.ServiceCIDRList
 apiVersion s -30
-items* [@504] -30
+items* [@509] -30
 kind s -30
 metadata @19 -30
 :networking.v1beta1.IPAddress
 apiVersion s 31-36
 kind s 31-36
 metadata @1 31-36
-spec @508 31-36
+spec @513 31-36
 :networking.v1beta1.IPAddressSpec
-parentRef* @509 31-36
+parentRef* @514 31-36
 :networking.v1beta1.ParentReference
 group s 31-36
 name* s 31-36
@@ -2956,20 +2981,20 @@ namespace s 31-36
 resource* s 31-36
 :networking.v1beta1.IPAddressList
 apiVersion s 31-36
-items* [@507] 31-36
+items* [@512] 31-36
 kind s 31-36
 metadata @19 31-36
 :networking.v1beta1.ServiceCIDR
 apiVersion s 31-36
 kind s 31-36
 metadata @1 31-36
-spec @512 31-36
+spec @517 31-36
 status a 31-36
 :networking.v1beta1.ServiceCIDRSpec
 cidrs [s] 31-36
 :networking.v1beta1.ServiceCIDRList
 apiVersion s 31-36
-items* [@511] 31-36
+items* [@516] 31-36
 kind s 31-36
 metadata @19 31-36
 :node.v1.RuntimeClass
@@ -2977,8 +3002,8 @@ apiVersion s
 handler* s
 kind s
 metadata @1
-overhead @516
-scheduling @515
+overhead @521
+scheduling @520
 :node.v1.Scheduling
 nodeSelector {s}
 tolerations [@163]
@@ -2986,12 +3011,12 @@ tolerations [@163]
 podFixed {q}
 :node.v1.RuntimeClassList
 apiVersion s
-items* [@514]
+items* [@519]
 kind s
 metadata @19
 :policy.v1.Eviction
 apiVersion s
-deleteOptions @519
+deleteOptions @524
 kind s
 metadata @1
 :meta.v1.DeleteOptions
@@ -3001,7 +3026,7 @@ gracePeriodSeconds l
 ignoreStoreReadErrorWithClusterBreakingPotential b 32-
 kind s
 orphanDependents b
-preconditions @520
+preconditions @525
 propagationPolicy s
 :meta.v1.Preconditions
 resourceVersion s
@@ -3010,7 +3035,7 @@ uid s
 apiVersion s
 kind s
 metadata @1
-spec @522
+spec @527
 status a
 :policy.v1.PodDisruptionBudgetSpec
 maxUnavailable o
@@ -3019,15 +3044,15 @@ selector @13
 unhealthyPodEvictionPolicy s
 :policy.v1.PodDisruptionBudgetList
 apiVersion s
-items* [@521]
+items* [@526]
 kind s
 metadata @19
 :rbac.v1.ClusterRole
-aggregationRule @526
+aggregationRule @531
 apiVersion s
 kind s
 metadata @1
-rules [@525]
+rules [@530]
 :rbac.v1.PolicyRule
 apiGroups [s]
 nonResourceURLs [s]
@@ -3040,8 +3065,8 @@ clusterRoleSelectors [@13]
 apiVersion s
 kind s
 metadata @1
-roleRef* @529
-subjects [@528]
+roleRef* @534
+subjects [@533]
 :rbac.v1.Subject
 apiGroup s
 kind* s
@@ -3053,68 +3078,74 @@ kind* s
 name* s
 :rbac.v1.ClusterRoleBindingList
 apiVersion s
-items* [@527]
+items* [@532]
 kind s
 metadata @19
 :rbac.v1.ClusterRoleList
 apiVersion s
-items* [@524]
+items* [@529]
 kind s
 metadata @19
 :rbac.v1.Role
 apiVersion s
 kind s
 metadata @1
-rules [@525]
+rules [@530]
 :rbac.v1.RoleBinding
 apiVersion s
 kind s
 metadata @1
-roleRef* @529
-subjects [@528]
+roleRef* @534
+subjects [@533]
 :rbac.v1.RoleBindingList
 apiVersion s
-items* [@533]
+items* [@538]
 kind s
 metadata @19
 :rbac.v1.RoleList
 apiVersion s
-items* [@532]
+items* [@537]
 kind s
 metadata @19
 :resource.v1.DeviceClass
 apiVersion s 34-
 kind s 34-
 metadata @1 34-
-spec @537 34-
+spec @542 34-
 :resource.v1.DeviceClassSpec
-config [@540] 34-
+config [@545] 34-
 extendedResourceName s 34-
-selectors [@538] 34-
+extendedResourceRequest @547 38-
+selectors [@543] 34-
 :resource.v1.DeviceSelector
-cel @539 34-
+cel @544 34-
 :resource.v1.CELDeviceSelector
 expression* s 34-
 :resource.v1.DeviceClassConfiguration
-opaque @541 34-
+opaque @546 34-
 :resource.v1.OpaqueDeviceConfiguration
 driver* s 34-
 parameters* a 34-
+:resource.v1.ExtendedResourceRequest
+capacity @548 38-
+:resource.v1.CapacityRequirements
+requests {q} 34-
 :resource.v1.DeviceClassList
 apiVersion s 34-
-items* [@536] 34-
+items* [@541] 34-
 kind s 34-
 metadata @19 34-
 :resource.v1.DeviceTaintRule
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec* @544 37-
+spec* @551 37-
 status a 37-
 :resource.v1.DeviceTaintRuleSpec
-deviceSelector @545 37-
-taint* @546 37-
+deviceSelector @552 37-
+taint* @553 37-
 :resource.v1.DeviceTaintSelector
+all b 38-
 device s 37-
 driver s 37-
 pool s 37-
@@ -3125,34 +3156,34 @@ timeAdded s 34-
 value s 34-
 :resource.v1.DeviceTaintRuleList
 apiVersion s 37-
-items* [@543] 37-
+items* [@550] 37-
 kind s 37-
 metadata @19 37-
 :resource.v1.ResourceClaim
 apiVersion s 34-
 kind s 34-
 metadata @1 34-
-spec @549 34-
+spec @556 34-
 status a 34-
 :resource.v1.ResourceClaimSpec
-devices @550 34-
+devices @557 34-
 :resource.v1.DeviceClaim
-config [@558] 34-
-constraints [@557] 34-
-requests [@551] 34-
+config [@564] 34-
+constraints [@563] 34-
+requests [@558] 34-
 :resource.v1.DeviceRequest
-exactly @556 34-
-firstAvailable [@552] 34-
+exactly @562 34-
+firstAvailable [@559] 34-
 name* s 34-
 :resource.v1.DeviceSubRequest
 allocationMode s 34-
-capacity @555 34-
+capacity @548 34-
 count l 34-
-derivedAttributes [@554] 37-
+derivedAttributes [@561] 37-
 deviceClassName* s 34-
 name* s 34-
-selectors [@538] 34-
-tolerations [@553] 34-
+selectors [@543] 34-
+tolerations [@560] 34-
 :resource.v1.DeviceToleration
 effect s 34-
 key s 34-
@@ -3162,76 +3193,74 @@ value s 34-
 :resource.v1.DeviceDerivedAttribute
 expression* s 37-
 name* s 37-
-:resource.v1.CapacityRequirements
-requests {q} 34-
 :resource.v1.ExactDeviceRequest
 adminAccess b 34-
 allocationMode s 34-
-capacity @555 34-
+capacity @548 34-
 count l 34-
-derivedAttributes [@554] 37-
+derivedAttributes [@561] 37-
 deviceClassName* s 34-
-selectors [@538] 34-
-tolerations [@553] 34-
+selectors [@543] 34-
+tolerations [@560] 34-
 :resource.v1.DeviceConstraint
 distinctAttribute s 34-
 matchAttribute s 34-
 requests [s] 34-
 :resource.v1.DeviceClaimConfiguration
-opaque @541 34-
+opaque @546 34-
 requests [s] 34-
 :resource.v1.ResourceClaimList
 apiVersion s 34-
-items* [@548] 34-
+items* [@555] 34-
 kind s 34-
 metadata @19 34-
 :resource.v1.ResourceClaimTemplate
 apiVersion s 34-
 kind s 34-
 metadata @1 34-
-spec @561 34-
+spec @567 34-
 :resource.v1.ResourceClaimTemplateSpec
 metadata @1 34-
-spec @549 34-
+spec @556 34-
 :resource.v1.ResourceClaimTemplateList
 apiVersion s 34-
-items* [@560] 34-
+items* [@566] 34-
 kind s 34-
 metadata @19 34-
 :resource.v1.ResourceSlice
 apiVersion s 34-
 kind s 34-
 metadata @1 34-
-spec* @564 34-
+spec* @570 34-
 :resource.v1.ResourceSliceSpec
 allNodes b 34-
-devices [@565] 34-
+devices [@571] 34-
 driver* s 34-
 nodeName s 34-
-nodeSelector @219 34-
+nodeSelector @222 34-
 partitionTypeAttribute s 37-
 perDeviceNodeSelection b 34-
-pool* @577 34-
-sharedCounters [@576] 34-
+pool* @583 34-
+sharedCounters [@582] 34-
 skipNodeOperations [s] 37-
 :resource.v1.Device
 allNodes b 34-
 allowMultipleAllocations b 34-
-attributes {@573} 34-
+attributes {@579} 34-
 bindingConditions [s] 34-
 bindingFailureConditions [s] 34-
 bindsToNode b 34-
-capacity {@570} 34-
-consumesCounters [@574] 34-
+capacity {@576} 34-
+consumesCounters [@580] 34-
 name* s 34-
-nodeAllocatableResourceMappings {@569} 36-36
-nodeAllocatableResources {@566} 37-
+nodeAllocatableResourceMappings {@575} 36-36
+nodeAllocatableResources {@572} 37-
 nodeName s 34-
-nodeSelector @219 34-
-taints [@546] 34-
+nodeSelector @222 34-
+taints [@553] 34-
 :resource.v1.NodeAllocatableResource
-mapping @568 37-
-overhead @567 37-
+mapping @574 37-
+overhead @573 37-
 :resource.v1.NodeAllocatableOverhead
 perContainer q 37-
 perPod q 37-
@@ -3243,11 +3272,11 @@ deviceMultiplier q 37-
 allocationMultiplier q 36-36
 capacityKey s 36-36
 :resource.v1.DeviceCapacity
-requestPolicy @571 34-
+requestPolicy @577 34-
 value* q 34-
 :resource.v1.CapacityRequestPolicy
 default q 34-
-validRange @572 34-
+validRange @578 34-
 validValues [q] 34-
 :resource.v1.CapacityRequestPolicyRange
 max q 34-
@@ -3265,11 +3294,13 @@ versions [s] 36-
 :resource.v1.DeviceCounterConsumption
 compatibilityGroups [s] 37-
 counterSet* s 34-
-counters* {@575} 34-
+counters* {@581} 34-
 :resource.v1.Counter
+consumptionPolicy @577 38-
 value* q 34-
+valueFrom a 38-
 :resource.v1.CounterSet
-counters* {@575} 34-
+counters* {@581} 34-
 name* s 34-
 :resource.v1.ResourcePool
 generation* l 34-
@@ -3277,32 +3308,32 @@ name* s 34-
 resourceSliceCount* l 34-
 :resource.v1.ResourceSliceList
 apiVersion s 34-
-items* [@563] 34-
+items* [@569] 34-
 kind s 34-
 metadata @19 34-
 :resource.v1alpha2.PodSchedulingContext
 apiVersion s -30
 kind s -30
 metadata @1 -30
-spec* @580 -30
+spec* @586 -30
 status a -30
 :resource.v1alpha2.PodSchedulingContextSpec
 potentialNodes [s] -30
 selectedNode s -30
 :resource.v1alpha2.PodSchedulingContextList
 apiVersion s -30
-items* [@579] -30
+items* [@585] -30
 kind s -30
 metadata @19 -30
 :resource.v1alpha2.ResourceClaim
 apiVersion s -30
 kind s -30
 metadata @1 -30
-spec* @583 -30
+spec* @589 -30
 status a -30
 :resource.v1alpha2.ResourceClaimSpec
 allocationMode s -30
-parametersRef @584 -30
+parametersRef @590 -30
 resourceClassName* s -30
 :resource.v1alpha2.ResourceClaimParametersReference
 apiGroup s -30
@@ -3310,41 +3341,41 @@ kind* s -30
 name* s -30
 :resource.v1alpha2.ResourceClaimList
 apiVersion s -30
-items* [@582] -30
+items* [@588] -30
 kind s -30
 metadata @19 -30
 :resource.v1alpha2.ResourceClaimParameters
 apiVersion s -30
-driverRequests [@587] -30
-generatedFrom @584 -30
+driverRequests [@593] -30
+generatedFrom @590 -30
 kind s -30
 metadata @1 -30
 shareable b -30
 :resource.v1alpha2.DriverRequests
 driverName s -30
-requests [@588] -30
+requests [@594] -30
 vendorParameters a -30
 :resource.v1alpha2.ResourceRequest
-namedResources @589 -30
+namedResources @595 -30
 vendorParameters a -30
 :resource.v1alpha2.NamedResourcesRequest
 selector* s -30
 :resource.v1alpha2.ResourceClaimParametersList
 apiVersion s -30
-items* [@586] -30
+items* [@592] -30
 kind s -30
 metadata @19 -30
 :resource.v1alpha2.ResourceClaimTemplate
 apiVersion s -30
 kind s -30
 metadata @1 -30
-spec* @592 -30
+spec* @598 -30
 :resource.v1alpha2.ResourceClaimTemplateSpec
 metadata @1 -30
-spec* @583 -30
+spec* @589 -30
 :resource.v1alpha2.ResourceClaimTemplateList
 apiVersion s -30
-items* [@591] -30
+items* [@597] -30
 kind s -30
 metadata @19 -30
 :resource.v1alpha2.ResourceClass
@@ -3352,9 +3383,9 @@ apiVersion s -30
 driverName* s -30
 kind s -30
 metadata @1 -30
-parametersRef @595 -30
+parametersRef @601 -30
 structuredParameters b -30
-suitableNodes @219 -30
+suitableNodes @222 -30
 :resource.v1alpha2.ResourceClassParametersReference
 apiGroup s -30
 kind* s -30
@@ -3362,27 +3393,27 @@ name* s -30
 namespace s -30
 :resource.v1alpha2.ResourceClassList
 apiVersion s -30
-items* [@594] -30
+items* [@600] -30
 kind s -30
 metadata @19 -30
 :resource.v1alpha2.ResourceClassParameters
 apiVersion s -30
-filters [@599] -30
-generatedFrom @595 -30
+filters [@605] -30
+generatedFrom @601 -30
 kind s -30
 metadata @1 -30
-vendorParameters [@598] -30
+vendorParameters [@604] -30
 :resource.v1alpha2.VendorParameters
 driverName s -30
 parameters a -30
 :resource.v1alpha2.ResourceFilter
 driverName s -30
-namedResources @600 -30
+namedResources @606 -30
 :resource.v1alpha2.NamedResourcesFilter
 selector* s -30
 :resource.v1alpha2.ResourceClassParametersList
 apiVersion s -30
-items* [@597] -30
+items* [@603] -30
 kind s -30
 metadata @19 -30
 :resource.v1alpha2.ResourceSlice
@@ -3390,21 +3421,21 @@ apiVersion s -30
 driverName* s -30
 kind s -30
 metadata @1 -30
-namedResources @603 -30
+namedResources @609 -30
 nodeName s -30
 :resource.v1alpha2.NamedResourcesResources
-instances* [@604] -30
+instances* [@610] -30
 :resource.v1alpha2.NamedResourcesInstance
-attributes [@605] -30
+attributes [@611] -30
 name* s -30
 :resource.v1alpha2.NamedResourcesAttribute
 bool b -30
 int l -30
-intSlice @607 -30
+intSlice @613 -30
 name* s -30
 quantity q -30
 string s -30
-stringSlice @606 -30
+stringSlice @612 -30
 version s -30
 :resource.v1alpha2.NamedResourcesStringSlice
 strings* [s] -30
@@ -3412,47 +3443,48 @@ strings* [s] -30
 ints* [l] -30
 :resource.v1alpha2.ResourceSliceList
 apiVersion s -30
-items* [@602] -30
+items* [@608] -30
 kind s -30
 metadata @19 -30
 :resource.v1alpha3.DeviceClass
 apiVersion s 31-33
 kind s 31-33
 metadata @1 31-33
-spec* @610 31-33
+spec* @616 31-33
 :resource.v1alpha3.DeviceClassSpec
-config [@613] 31-33
-selectors [@611] 31-33
-suitableNodes @219 31-31
+config [@619] 31-33
+selectors [@617] 31-33
+suitableNodes @222 31-31
 :resource.v1alpha3.DeviceSelector
-cel @612 31-34
+cel @618 31-34
 :resource.v1alpha3.CELDeviceSelector
 expression* s 31-34
 :resource.v1alpha3.DeviceClassConfiguration
-opaque @614 31-33
+opaque @620 31-33
 :resource.v1alpha3.OpaqueDeviceConfiguration
 driver* s 31-33
 parameters* a 31-33
 :resource.v1alpha3.DeviceClassList
 apiVersion s 31-33
-items* [@609] 31-33
+items* [@615] 31-33
 kind s 31-33
 metadata @19 31-33
 :resource.v1alpha3.DeviceTaintRule
 apiVersion s 33-
 kind s 33-
 metadata @1 33-
-spec* @617 33-
+spec* @623 33-
 status a 35-
 :resource.v1alpha3.DeviceTaintRuleSpec
-deviceSelector @618 33-
-taint* @619 33-
+deviceSelector @624 33-
+taint* @625 33-
 :resource.v1alpha3.DeviceTaintSelector
+all b 38-
 device s 33-
 deviceClassName s 33-34
 driver s 33-
 pool s 33-
-selectors [@611] 33-34
+selectors [@617] 33-34
 :resource.v1alpha3.DeviceTaint
 effect* s 33-
 key* s 33-
@@ -3460,45 +3492,45 @@ timeAdded s 33-
 value s 33-
 :resource.v1alpha3.DeviceTaintRuleList
 apiVersion s 33-
-items* [@616] 33-
+items* [@622] 33-
 kind s 33-
 metadata @19 33-
 :resource.v1alpha3.PodSchedulingContext
 apiVersion s 31-31
 kind s 31-31
 metadata @1 31-31
-spec* @622 31-31
+spec* @628 31-31
 status a 31-31
 :resource.v1alpha3.PodSchedulingContextSpec
 potentialNodes [s] 31-31
 selectedNode s 31-31
 :resource.v1alpha3.PodSchedulingContextList
 apiVersion s 31-31
-items* [@621] 31-31
+items* [@627] 31-31
 kind s 31-31
 metadata @19 31-31
 :resource.v1alpha3.ResourceClaim
 apiVersion s 31-33
 kind s 31-33
 metadata @1 31-33
-spec* @625 31-33
+spec* @631 31-33
 status a 31-33
 :resource.v1alpha3.ResourceClaimSpec
 controller s 31-31
-devices @626 31-33
+devices @632 31-33
 :resource.v1alpha3.DeviceClaim
-config [@631] 31-33
-constraints [@630] 31-33
-requests [@627] 31-33
+config [@637] 31-33
+constraints [@636] 31-33
+requests [@633] 31-33
 :resource.v1alpha3.DeviceRequest
 adminAccess b 31-33
 allocationMode s 31-33
 count l 31-33
 deviceClassName s 31-33
-firstAvailable [@629] 33-33
+firstAvailable [@635] 33-33
 name* s 31-33
-selectors [@611] 31-33
-tolerations [@628] 33-33
+selectors [@617] 31-33
+tolerations [@634] 33-33
 :resource.v1alpha3.DeviceToleration
 effect s 33-33
 key s 33-33
@@ -3510,37 +3542,37 @@ allocationMode s 33-33
 count l 33-33
 deviceClassName* s 33-33
 name* s 33-33
-selectors [@611] 33-33
-tolerations [@628] 33-33
+selectors [@617] 33-33
+tolerations [@634] 33-33
 :resource.v1alpha3.DeviceConstraint
 matchAttribute s 31-33
 requests [s] 31-33
 :resource.v1alpha3.DeviceClaimConfiguration
-opaque @614 31-33
+opaque @620 31-33
 requests [s] 31-33
 :resource.v1alpha3.ResourceClaimList
 apiVersion s 31-33
-items* [@624] 31-33
+items* [@630] 31-33
 kind s 31-33
 metadata @19 31-33
 :resource.v1alpha3.ResourceClaimTemplate
 apiVersion s 31-33
 kind s 31-33
 metadata @1 31-33
-spec* @634 31-33
+spec* @640 31-33
 :resource.v1alpha3.ResourceClaimTemplateSpec
 metadata @1 31-33
-spec* @625 31-33
+spec* @631 31-33
 :resource.v1alpha3.ResourceClaimTemplateList
 apiVersion s 31-33
-items* [@633] 31-33
+items* [@639] 31-33
 kind s 31-33
 metadata @19 31-33
 :resource.v1alpha3.ResourcePoolStatusRequest
 apiVersion s 36-
 kind s 36-
 metadata* @1 36-
-spec* @637 36-
+spec* @643 36-
 status a 36-
 :resource.v1alpha3.ResourcePoolStatusRequestSpec
 defaultPartitionTypeAttribute s 37-
@@ -3549,34 +3581,34 @@ limit i 36-
 poolName s 36-
 :resource.v1alpha3.ResourcePoolStatusRequestList
 apiVersion s 36-
-items* [@636] 36-
+items* [@642] 36-
 kind s 36-
 metadata @19 36-
 :resource.v1alpha3.ResourceSlice
 apiVersion s 31-33
 kind s 31-33
 metadata @1 31-33
-spec* @640 31-33
+spec* @646 31-33
 :resource.v1alpha3.ResourceSliceSpec
 allNodes b 31-33
-devices [@641] 31-33
+devices [@647] 31-33
 driver* s 31-33
 nodeName s 31-33
-nodeSelector @219 31-33
+nodeSelector @222 31-33
 perDeviceNodeSelection b 33-33
-pool* @647 31-33
-sharedCounters [@646] 33-33
+pool* @653 31-33
+sharedCounters [@652] 33-33
 :resource.v1alpha3.Device
-basic @642 31-33
+basic @648 31-33
 name* s 31-33
 :resource.v1alpha3.BasicDevice
 allNodes b 33-33
-attributes {@643} 31-33
+attributes {@649} 31-33
 capacity {q} 31-33
-consumesCounters [@644] 33-33
+consumesCounters [@650] 33-33
 nodeName s 33-33
-nodeSelector @219 33-33
-taints [@619] 33-33
+nodeSelector @222 33-33
+taints [@625] 33-33
 :resource.v1alpha3.DeviceAttribute
 bool b 31-33
 int l 31-33
@@ -3584,11 +3616,11 @@ string s 31-33
 version s 31-33
 :resource.v1alpha3.DeviceCounterConsumption
 counterSet* s 33-33
-counters* {@645} 33-33
+counters* {@651} 33-33
 :resource.v1alpha3.Counter
 value* q 33-33
 :resource.v1alpha3.CounterSet
-counters* {@645} 33-33
+counters* {@651} 33-33
 name* s 33-33
 :resource.v1alpha3.ResourcePool
 generation* l 31-33
@@ -3596,7 +3628,7 @@ name* s 31-33
 resourceSliceCount* l 31-33
 :resource.v1alpha3.ResourceSliceList
 apiVersion s 31-33
-items* [@639] 31-33
+items* [@645] 31-33
 kind s 31-33
 listMeta @19 31-31
 metadata @19 32-33
@@ -3604,48 +3636,53 @@ metadata @19 32-33
 apiVersion s 32-
 kind s 32-
 metadata @1 32-
-spec @650 32-
+spec @656 32-
 :resource.v1beta1.DeviceClassSpec
-config [@653] 32-
+config [@659] 32-
 extendedResourceName s 34-
-selectors [@651] 32-
+extendedResourceRequest @661 38-
+selectors [@657] 32-
 :resource.v1beta1.DeviceSelector
-cel @652 32-
+cel @658 32-
 :resource.v1beta1.CELDeviceSelector
 expression* s 32-
 :resource.v1beta1.DeviceClassConfiguration
-opaque @654 32-
+opaque @660 32-
 :resource.v1beta1.OpaqueDeviceConfiguration
 driver* s 32-
 parameters* a 32-
+:resource.v1beta1.ExtendedResourceRequest
+capacity @662 38-
+:resource.v1beta1.CapacityRequirements
+requests {q} 34-
 :resource.v1beta1.DeviceClassList
 apiVersion s 32-
-items* [@649] 32-
+items* [@655] 32-
 kind s 32-
 metadata @19 32-
 :resource.v1beta1.ResourceClaim
 apiVersion s 32-
 kind s 32-
 metadata @1 32-
-spec @657 32-
+spec @665 32-
 status a 32-
 :resource.v1beta1.ResourceClaimSpec
-devices @658 32-
+devices @666 32-
 :resource.v1beta1.DeviceClaim
-config [@665] 32-
-constraints [@664] 32-
-requests [@659] 32-
+config [@672] 32-
+constraints [@671] 32-
+requests [@667] 32-
 :resource.v1beta1.DeviceRequest
 adminAccess b 32-
 allocationMode s 32-
-capacity @663 34-
+capacity @662 34-
 count l 32-
-derivedAttributes [@662] 37-
+derivedAttributes [@670] 37-
 deviceClassName s 32-
-firstAvailable [@661] 33-
+firstAvailable [@669] 33-
 name* s 32-
-selectors [@651] 32-
-tolerations [@660] 33-
+selectors [@657] 32-
+tolerations [@668] 33-
 :resource.v1beta1.DeviceToleration
 effect s 33-
 key s 33-
@@ -3654,79 +3691,77 @@ tolerationSeconds l 33-
 value s 33-
 :resource.v1beta1.DeviceSubRequest
 allocationMode s 33-
-capacity @663 34-
+capacity @662 34-
 count l 33-
-derivedAttributes [@662] 37-
+derivedAttributes [@670] 37-
 deviceClassName* s 33-
 name* s 33-
-selectors [@651] 33-
-tolerations [@660] 33-
+selectors [@657] 33-
+tolerations [@668] 33-
 :resource.v1beta1.DeviceDerivedAttribute
 expression* s 37-
 name* s 37-
-:resource.v1beta1.CapacityRequirements
-requests {q} 34-
 :resource.v1beta1.DeviceConstraint
 distinctAttribute s 34-
 matchAttribute s 32-
 requests [s] 32-
 :resource.v1beta1.DeviceClaimConfiguration
-opaque @654 32-
+opaque @660 32-
 requests [s] 32-
 :resource.v1beta1.ResourceClaimList
 apiVersion s 32-
-items* [@656] 32-
+items* [@664] 32-
 kind s 32-
 metadata @19 32-
 :resource.v1beta1.ResourceClaimTemplate
 apiVersion s 32-
 kind s 32-
 metadata @1 32-
-spec @668 32-
+spec @675 32-
 :resource.v1beta1.ResourceClaimTemplateSpec
 metadata @1 32-
-spec @657 32-
+spec @665 32-
 :resource.v1beta1.ResourceClaimTemplateList
 apiVersion s 32-
-items* [@667] 32-
+items* [@674] 32-
 kind s 32-
 metadata @19 32-
 :resource.v1beta1.ResourceSlice
 apiVersion s 32-
 kind s 32-
 metadata @1 32-
-spec* @671 32-
+spec* @678 32-
 :resource.v1beta1.ResourceSliceSpec
 allNodes b 32-
-devices [@672] 32-
+devices [@679] 32-
 driver* s 32-
 nodeName s 32-
-nodeSelector @219 32-
+nodeSelector @222 32-
 partitionTypeAttribute s 37-
 perDeviceNodeSelection b 33-
-pool* @686 32-
-sharedCounters [@685] 33-
+pool* @693 32-
+sharedCounters [@692] 33-
 skipNodeOperations [s] 37-
 :resource.v1beta1.Device
-basic @673 32-
+basic @680 32-
 name* s 32-
 :resource.v1beta1.BasicDevice
 allNodes b 33-
 allowMultipleAllocations b 34-
-attributes {@681} 32-
+attributes {@688} 32-
 bindingConditions [s] 34-
 bindingFailureConditions [s] 34-
 bindsToNode b 34-
-capacity {@678} 32-
-consumesCounters [@683] 33-
-nodeAllocatableResourceMappings {@677} 36-36
-nodeAllocatableResources {@674} 37-
+capacity {@685} 32-
+consumesCounters [@690] 33-
+nodeAllocatableResourceMappings {@684} 36-36
+nodeAllocatableResources {@681} 37-
 nodeName s 33-
-nodeSelector @219 33-
-taints [@682] 33-
+nodeSelector @222 33-
+taints [@689] 33-
 :resource.v1beta1.NodeAllocatableResource
-mapping @676 37-
-overhead @675 37-
+mapping @683 37-
+overhead @682 37-
 :resource.v1beta1.NodeAllocatableOverhead
 perContainer q 37-
 perPod q 37-
@@ -3738,11 +3773,11 @@ deviceMultiplier q 37-
 allocationMultiplier q 36-36
 capacityKey s 36-36
 :resource.v1beta1.DeviceCapacity
-requestPolicy @679 34-
+requestPolicy @686 34-
 value* q 32-
 :resource.v1beta1.CapacityRequestPolicy
 default q 34-
-validRange @680 34-
+validRange @687 34-
 validValues [q] 34-
 :resource.v1beta1.CapacityRequestPolicyRange
 max q 34-
@@ -3765,11 +3800,13 @@ value s 33-
 :resource.v1beta1.DeviceCounterConsumption
 compatibilityGroups [s] 37-
 counterSet* s 33-
-counters* {@684} 33-
+counters* {@691} 33-
 :resource.v1beta1.Counter
+consumptionPolicy @686 38-
 value* q 33-
+valueFrom a 38-
 :resource.v1beta1.CounterSet
-counters* {@684} 33-
+counters* {@691} 33-
 name* s 33-
 :resource.v1beta1.ResourcePool
 generation* l 32-
@@ -3777,42 +3814,48 @@ name* s 32-
 resourceSliceCount* l 32-
 :resource.v1beta1.ResourceSliceList
 apiVersion s 32-
-items* [@670] 32-
+items* [@677] 32-
 kind s 32-
 metadata @19 32-
 :resource.v1beta2.DeviceClass
 apiVersion s 33-
 kind s 33-
 metadata @1 33-
-spec @689 33-
+spec @696 33-
 :resource.v1beta2.DeviceClassSpec
-config [@692] 33-
+config [@699] 33-
 extendedResourceName s 34-
-selectors [@690] 33-
+extendedResourceRequest @701 38-
+selectors [@697] 33-
 :resource.v1beta2.DeviceSelector
-cel @691 33-
+cel @698 33-
 :resource.v1beta2.CELDeviceSelector
 expression* s 33-
 :resource.v1beta2.DeviceClassConfiguration
-opaque @693 33-
+opaque @700 33-
 :resource.v1beta2.OpaqueDeviceConfiguration
 driver* s 33-
 parameters* a 33-
+:resource.v1beta2.ExtendedResourceRequest
+capacity @702 38-
+:resource.v1beta2.CapacityRequirements
+requests {q} 34-
 :resource.v1beta2.DeviceClassList
 apiVersion s 33-
-items* [@688] 33-
+items* [@695] 33-
 kind s 33-
 metadata @19 33-
 :resource.v1beta2.DeviceTaintRule
 apiVersion s 36-
 kind s 36-
 metadata @1 36-
-spec* @696 36-
+spec* @705 36-
 status a 36-
 :resource.v1beta2.DeviceTaintRuleSpec
-deviceSelector @697 36-
-taint* @698 36-
+deviceSelector @706 36-
+taint* @707 36-
 :resource.v1beta2.DeviceTaintSelector
+all b 38-
 device s 36-
 driver s 36-
 pool s 36-
@@ -3823,34 +3866,34 @@ timeAdded s 33-
 value s 33-
 :resource.v1beta2.DeviceTaintRuleList
 apiVersion s 36-
-items* [@695] 36-
+items* [@704] 36-
 kind s 36-
 metadata @19 36-
 :resource.v1beta2.ResourceClaim
 apiVersion s 33-
 kind s 33-
 metadata @1 33-
-spec @701 33-
+spec @710 33-
 status a 33-
 :resource.v1beta2.ResourceClaimSpec
-devices @702 33-
+devices @711 33-
 :resource.v1beta2.DeviceClaim
-config [@710] 33-
-constraints [@709] 33-
-requests [@703] 33-
+config [@718] 33-
+constraints [@717] 33-
+requests [@712] 33-
 :resource.v1beta2.DeviceRequest
-exactly @708 33-
-firstAvailable [@704] 33-
+exactly @716 33-
+firstAvailable [@713] 33-
 name* s 33-
 :resource.v1beta2.DeviceSubRequest
 allocationMode s 33-
-capacity @707 34-
+capacity @702 34-
 count l 33-
-derivedAttributes [@706] 37-
+derivedAttributes [@715] 37-
 deviceClassName* s 33-
 name* s 33-
-selectors [@690] 33-
-tolerations [@705] 33-
+selectors [@697] 33-
+tolerations [@714] 33-
 :resource.v1beta2.DeviceToleration
 effect s 33-
 key s 33-
@@ -3860,76 +3903,74 @@ value s 33-
 :resource.v1beta2.DeviceDerivedAttribute
 expression* s 37-
 name* s 37-
-:resource.v1beta2.CapacityRequirements
-requests {q} 34-
 :resource.v1beta2.ExactDeviceRequest
 adminAccess b 33-
 allocationMode s 33-
-capacity @707 34-
+capacity @702 34-
 count l 33-
-derivedAttributes [@706] 37-
+derivedAttributes [@715] 37-
 deviceClassName* s 33-
-selectors [@690] 33-
-tolerations [@705] 33-
+selectors [@697] 33-
+tolerations [@714] 33-
 :resource.v1beta2.DeviceConstraint
 distinctAttribute s 34-
 matchAttribute s 33-
 requests [s] 33-
 :resource.v1beta2.DeviceClaimConfiguration
-opaque @693 33-
+opaque @700 33-
 requests [s] 33-
 :resource.v1beta2.ResourceClaimList
 apiVersion s 33-
-items* [@700] 33-
+items* [@709] 33-
 kind s 33-
 metadata @19 33-
 :resource.v1beta2.ResourceClaimTemplate
 apiVersion s 33-
 kind s 33-
 metadata @1 33-
-spec @713 33-
+spec @721 33-
 :resource.v1beta2.ResourceClaimTemplateSpec
 metadata @1 33-
-spec @701 33-
+spec @710 33-
 :resource.v1beta2.ResourceClaimTemplateList
 apiVersion s 33-
-items* [@712] 33-
+items* [@720] 33-
 kind s 33-
 metadata @19 33-
 :resource.v1beta2.ResourceSlice
 apiVersion s 33-
 kind s 33-
 metadata @1 33-
-spec* @716 33-
+spec* @724 33-
 :resource.v1beta2.ResourceSliceSpec
 allNodes b 33-
-devices [@717] 33-
+devices [@725] 33-
 driver* s 33-
 nodeName s 33-
-nodeSelector @219 33-
+nodeSelector @222 33-
 partitionTypeAttribute s 37-
 perDeviceNodeSelection b 33-
-pool* @729 33-
-sharedCounters [@728] 33-
+pool* @737 33-
+sharedCounters [@736] 33-
 skipNodeOperations [s] 37-
 :resource.v1beta2.Device
 allNodes b 33-
 allowMultipleAllocations b 34-
-attributes {@725} 33-
+attributes {@733} 33-
 bindingConditions [s] 34-
 bindingFailureConditions [s] 34-
 bindsToNode b 34-
-capacity {@722} 33-
-consumesCounters [@726] 33-
+capacity {@730} 33-
+consumesCounters [@734] 33-
 name* s 33-
-nodeAllocatableResourceMappings {@721} 36-36
-nodeAllocatableResources {@718} 37-
+nodeAllocatableResourceMappings {@729} 36-36
+nodeAllocatableResources {@726} 37-
 nodeName s 33-
-nodeSelector @219 33-
-taints [@698] 33-
+nodeSelector @222 33-
+taints [@707] 33-
 :resource.v1beta2.NodeAllocatableResource
-mapping @720 37-
-overhead @719 37-
+mapping @728 37-
+overhead @727 37-
 :resource.v1beta2.NodeAllocatableOverhead
 perContainer q 37-
 perPod q 37-
@@ -3941,11 +3982,11 @@ deviceMultiplier q 37-
 allocationMultiplier q 36-36
 capacityKey s 36-36
 :resource.v1beta2.DeviceCapacity
-requestPolicy @723 34-
+requestPolicy @731 34-
 value* q 33-
 :resource.v1beta2.CapacityRequestPolicy
 default q 34-
-validRange @724 34-
+validRange @732 34-
 validValues [q] 34-
 :resource.v1beta2.CapacityRequestPolicyRange
 max q 34-
@@ -3963,11 +4004,13 @@ versions [s] 36-
 :resource.v1beta2.DeviceCounterConsumption
 compatibilityGroups [s] 37-
 counterSet* s 33-
-counters* {@727} 33-
+counters* {@735} 33-
 :resource.v1beta2.Counter
+consumptionPolicy @731 38-
 value* q 33-
+valueFrom a 38-
 :resource.v1beta2.CounterSet
-counters* {@727} 33-
+counters* {@735} 33-
 name* s 33-
 :resource.v1beta2.ResourcePool
 generation* l 33-
@@ -3975,7 +4018,7 @@ name* s 33-
 resourceSliceCount* l 33-
 :resource.v1beta2.ResourceSliceList
 apiVersion s 33-
-items* [@715] 33-
+items* [@723] 33-
 kind s 33-
 metadata @19 33-
 :scheduling.v1.PriorityClass
@@ -3988,23 +4031,23 @@ preemptionPolicy s
 value i
 :scheduling.v1.PriorityClassList
 apiVersion s
-items* [@731]
+items* [@739]
 kind s
 metadata @19
 :scheduling.v1alpha1.Workload
 apiVersion s 35-35
 kind s 35-35
 metadata @1 35-35
-spec* @734 35-35
+spec* @742 35-35
 :scheduling.v1alpha1.WorkloadSpec
-controllerRef @738 35-35
-podGroups* [@735] 35-35
+controllerRef @746 35-35
+podGroups* [@743] 35-35
 :scheduling.v1alpha1.PodGroup
 name* s 35-35
-policy* @736 35-35
+policy* @744 35-35
 :scheduling.v1alpha1.PodGroupPolicy
 basic a 35-35
-gang @737 35-35
+gang @745 35-35
 :scheduling.v1alpha1.GangSchedulingPolicy
 minCount* i 35-35
 :scheduling.v1alpha1.TypedLocalObjectReference
@@ -4013,268 +4056,283 @@ kind* s 35-35
 name* s 35-35
 :scheduling.v1alpha1.WorkloadList
 apiVersion s 35-35
-items* [@733] 35-35
+items* [@741] 35-35
 kind s 35-35
 metadata @19 35-35
 :scheduling.v1alpha2.PodGroup
 apiVersion s 36-36
 kind s 36-36
 metadata @1 36-36
-spec* @741 36-36
+spec* @749 36-36
 status a 36-36
 :scheduling.v1alpha2.PodGroupSpec
 disruptionMode s 36-36
-podGroupTemplateRef @743 36-36
+podGroupTemplateRef @751 36-36
 priority i 36-36
 priorityClassName s 36-36
-resourceClaims [@742] 36-36
-schedulingConstraints @747 36-36
-schedulingPolicy* @745 36-36
+resourceClaims [@750] 36-36
+schedulingConstraints @755 36-36
+schedulingPolicy* @753 36-36
 :scheduling.v1alpha2.PodGroupResourceClaim
 name* s 36-36
 resourceClaimName s 36-36
 resourceClaimTemplateName s 36-36
 :scheduling.v1alpha2.PodGroupTemplateReference
-workload @744 36-36
+workload @752 36-36
 :scheduling.v1alpha2.WorkloadPodGroupTemplateReference
 podGroupTemplateName* s 36-36
 workloadName* s 36-36
 :scheduling.v1alpha2.PodGroupSchedulingPolicy
 basic a 36-36
-gang @746 36-36
+gang @754 36-36
 :scheduling.v1alpha2.GangSchedulingPolicy
 minCount* i 36-36
 :scheduling.v1alpha2.PodGroupSchedulingConstraints
-topology [@748] 36-36
+topology [@756] 36-36
 :scheduling.v1alpha2.TopologyConstraint
 key* s 36-36
 :scheduling.v1alpha2.PodGroupList
 apiVersion s 36-36
-items* [@740] 36-36
+items* [@748] 36-36
 kind s 36-36
 metadata @19 36-36
 :scheduling.v1alpha2.Workload
 apiVersion s 36-36
 kind s 36-36
 metadata @1 36-36
-spec* @751 36-36
+spec* @759 36-36
 :scheduling.v1alpha2.WorkloadSpec
-controllerRef @753 36-36
-podGroupTemplates* [@752] 36-36
+controllerRef @761 36-36
+podGroupTemplates* [@760] 36-36
 :scheduling.v1alpha2.PodGroupTemplate
 disruptionMode s 36-36
 name* s 36-36
 priority i 36-36
 priorityClassName s 36-36
-resourceClaims [@742] 36-36
-schedulingConstraints @747 36-36
-schedulingPolicy* @745 36-36
+resourceClaims [@750] 36-36
+schedulingConstraints @755 36-36
+schedulingPolicy* @753 36-36
 :scheduling.v1alpha2.TypedLocalObjectReference
 apiGroup s 36-36
 kind* s 36-36
 name* s 36-36
 :scheduling.v1alpha2.WorkloadList
 apiVersion s 36-36
-items* [@750] 36-36
+items* [@758] 36-36
 kind s 36-36
 metadata @19 36-36
 :scheduling.v1alpha3.CompositePodGroup
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec* @756 37-
+spec* @764 37-
 status a 37-
 :scheduling.v1alpha3.CompositePodGroupSpec
-disruptionMode @761 37-
+disruptionMode @769 37-
 parentCompositePodGroupName s 37-
 preemptionPolicy s 37-
 priority i 37-
 priorityClassName s 37-
-schedulingConstraints @760 37-
-schedulingPolicy* @758 37-
-workloadRef* @757 37-
+schedulingConstraints @768 37-
+schedulingPolicy* @766 37-
+workloadRef* @765 37-
 :scheduling.v1alpha3.WorkloadReference
 templateName* s 37-
 workloadName* s 37-
 :scheduling.v1alpha3.CompositePodGroupSchedulingPolicy
 basic a 37-
-gang @759 37-
+gang @767 37-
 :scheduling.v1alpha3.CompositeGangSchedulingPolicy
 minGroupCount* i 37-
 :scheduling.v1alpha3.CompositePodGroupSchedulingConstraints
-topology [@295] 37-
+topology [@300] 37-
 :scheduling.v1alpha3.CompositeDisruptionMode
 all a 37-
 single a 37-
 :scheduling.v1alpha3.CompositePodGroupList
 apiVersion s 37-
-items* [@755] 37-
+items* [@763] 37-
 kind s 37-
 metadata @19 37-
 :scheduling.v1alpha3.PodGroup
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec* @764 37-
+spec* @772 37-
 status a 37-
 :scheduling.v1alpha3.PodGroupSpec
-disruptionMode @769 37-
+disruptionMode @777 37-
 parentCompositePodGroupName s 37-
 preemptionPolicy s 37-
 priority i 37-
 priorityClassName s 37-
-resourceClaims [@765] 37-
-schedulingConstraints @768 37-
-schedulingPolicy* @766 37-
-workloadRef @757 37-
+resourceClaims [@773] 37-
+schedulingConstraints @776 37-
+schedulingPolicy* @774 37-
+workloadRef @765 37-
 :scheduling.v1alpha3.PodGroupResourceClaim
 name* s 37-
 resourceClaimName s 37-
 resourceClaimTemplateName s 37-
 :scheduling.v1alpha3.PodGroupSchedulingPolicy
 basic a 37-
-gang @767 37-
+gang @775 37-
 :scheduling.v1alpha3.GangSchedulingPolicy
 minCount* i 37-
 :scheduling.v1alpha3.PodGroupSchedulingConstraints
-topology [@295] 37-
+topology [@300] 37-
 :scheduling.v1alpha3.DisruptionMode
 all a 37-
 single a 37-
 :scheduling.v1alpha3.PodGroupList
 apiVersion s 37-
-items* [@763] 37-
+items* [@771] 37-
 kind s 37-
 metadata @19 37-
 :scheduling.v1alpha3.Workload
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec* @772 37-
+spec* @780 37-
 :scheduling.v1alpha3.WorkloadSpec
-compositePodGroupTemplates [@774] 37-
-controllerRef @775 37-
-podGroupTemplates [@773] 37-
+compositePodGroupTemplates [@782] 37-
+controllerRef @783 37-
+podGroupTemplates [@781] 37-
 :scheduling.v1alpha3.PodGroupTemplate
+disruptionMode @777 37-
+name* s 37-
+preemptionPolicy s 37-
+priority i 37-
+priorityClassName s 37-
+resourceClaims [@773] 37-
+schedulingConstraints @776 37-
+schedulingPolicy* @774 37-
+:scheduling.v1alpha3.CompositePodGroupTemplate
+compositePodGroupTemplates [@782] 37-
 disruptionMode @769 37-
 name* s 37-
+podGroupTemplates [@781] 37-
 preemptionPolicy s 37-
 priority i 37-
 priorityClassName s 37-
-resourceClaims [@765] 37-
 schedulingConstraints @768 37-
 schedulingPolicy* @766 37-
-:scheduling.v1alpha3.CompositePodGroupTemplate
-compositePodGroupTemplates [@774] 37-
-disruptionMode @761 37-
-name* s 37-
-podGroupTemplates [@773] 37-
-preemptionPolicy s 37-
-priority i 37-
-priorityClassName s 37-
-schedulingConstraints @760 37-
-schedulingPolicy* @758 37-
 :scheduling.v1alpha3.TypedLocalObjectReference
 apiGroup s 37-
 kind* s 37-
 name* s 37-
 :scheduling.v1alpha3.WorkloadList
 apiVersion s 37-
-items* [@771] 37-
+items* [@779] 37-
 kind s 37-
 metadata @19 37-
+:scheduling.v1beta1.CompositePodGroup
+apiVersion s 38-
+kind s 38-
+metadata @1 38-
+spec @786 38-
+status a 38-
+:scheduling.v1beta1.CompositePodGroupSpec
+disruptionMode @792 38-
+parentCompositePodGroupName s 38-
+preemptionPolicy s 38-
+priority i 38-
+priorityClassName s 38-
+schedulingConstraints @790 38-
+schedulingPolicy @788 38-
+workloadRef @787 38-
+:scheduling.v1beta1.WorkloadReference
+templateName* s 37-
+workloadName* s 37-
+:scheduling.v1beta1.CompositePodGroupSchedulingPolicy
+basic a 37-
+gang @789 37-
+:scheduling.v1beta1.CompositeGangSchedulingPolicy
+minGroupCount* i 37-
+:scheduling.v1beta1.CompositePodGroupSchedulingConstraints
+topology [@791] 37-
+:scheduling.v1beta1.TopologyConstraint
+key* s 37-
+:scheduling.v1beta1.CompositeDisruptionMode
+all a 37-
+single a 37-
 :scheduling.v1beta1.PodGroup
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec* @778 37-
+spec* @794 37-
 status a 37-
 :scheduling.v1beta1.PodGroupSpec
-disruptionMode @785 37-
+disruptionMode @799 37-
 parentCompositePodGroupName s 37-
 preemptionPolicy s 37-
 priority i 37-
 priorityClassName s 37-
-resourceClaims [@779] 37-
-schedulingConstraints @783 37-
-schedulingPolicy* @781 37-
-workloadRef @780 37-
+resourceClaims [@795] 37-
+schedulingConstraints @798 37-
+schedulingPolicy* @796 37-
+workloadRef @787 37-
 :scheduling.v1beta1.PodGroupResourceClaim
 name* s 37-
 resourceClaimName s 37-
 resourceClaimTemplateName s 37-
-:scheduling.v1beta1.WorkloadReference
-templateName* s 37-
-workloadName* s 37-
 :scheduling.v1beta1.PodGroupSchedulingPolicy
 basic a 37-
-gang @782 37-
+gang @797 37-
 :scheduling.v1beta1.GangSchedulingPolicy
 minCount* i 37-
 :scheduling.v1beta1.PodGroupSchedulingConstraints
-topology [@784] 37-
-:scheduling.v1beta1.TopologyConstraint
-key* s 37-
+topology [@791] 37-
 :scheduling.v1beta1.DisruptionMode
 all a 37-
 single a 37-
 :scheduling.v1beta1.PodGroupList
 apiVersion s 37-
-items* [@777] 37-
+items* [@793] 37-
 kind s 37-
 metadata @19 37-
 :scheduling.v1beta1.Workload
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec* @788 37-
+spec* @802 37-
 :scheduling.v1beta1.WorkloadSpec
-compositePodGroupTemplates [@790] 37-
-controllerRef @795 37-
-podGroupTemplates [@789] 37-
+compositePodGroupTemplates [@804] 37-
+controllerRef @805 37-
+podGroupTemplates [@803] 37-
 :scheduling.v1beta1.PodGroupTemplate
-disruptionMode @785 37-
+disruptionMode @799 37-
 name* s 37-
 preemptionPolicy s 37-
 priority i 37-
 priorityClassName s 37-
-resourceClaims [@779] 37-
-schedulingConstraints @783 37-
-schedulingPolicy* @781 37-
+resourceClaims [@795] 37-
+schedulingConstraints @798 37-
+schedulingPolicy* @796 37-
 :scheduling.v1beta1.CompositePodGroupTemplate
-compositePodGroupTemplates [@790] 37-
-disruptionMode @794 37-
+compositePodGroupTemplates [@804] 37-
+disruptionMode @792 37-
 name* s 37-
-podGroupTemplates [@789] 37-
+podGroupTemplates [@803] 37-
 preemptionPolicy s 37-
 priority i 37-
 priorityClassName s 37-
-schedulingConstraints @793 37-
-schedulingPolicy* @791 37-
-:scheduling.v1beta1.CompositePodGroupSchedulingPolicy
-basic a 37-
-gang @792 37-
-:scheduling.v1beta1.CompositeGangSchedulingPolicy
-minGroupCount* i 37-
-:scheduling.v1beta1.CompositePodGroupSchedulingConstraints
-topology [@784] 37-
-:scheduling.v1beta1.CompositeDisruptionMode
-all a 37-
-single a 37-
+schedulingConstraints @790 37-
+schedulingPolicy* @788 37-
 :scheduling.v1beta1.TypedLocalObjectReference
 apiGroup s 37-
 kind* s 37-
 name* s 37-
 :scheduling.v1beta1.WorkloadList
 apiVersion s 37-
-items* [@787] 37-
+items* [@801] 37-
 kind s 37-
 metadata @19 37-
 :storage.v1.CSIDriver
 apiVersion s
 kind s
 metadata @1
-spec @798
+spec @808
 :storage.v1.CSIDriverSpec
 attachRequired b
 fsGroupPolicy s
@@ -4285,34 +4343,38 @@ requiresRepublish b
 seLinuxMount b
 serviceAccountTokenInSecrets b 35-
 storageCapacity b
-tokenRequests [@799]
+tokenRequests [@809]
 volumeLifecycleModes [s]
 :storage.v1.TokenRequest
 audience s
 expirationSeconds l
 :storage.v1.CSIDriverList
 apiVersion s
-items* [@797]
+items* [@807]
 kind s
 metadata @19
 :storage.v1.CSINode
 apiVersion s
 kind s
 metadata @1
-spec @802
+spec @812
 status a 37-
 :storage.v1.CSINodeSpec
-drivers* [@803]
+driverRegistrations [@815] 38-
+drivers* [@813]
 :storage.v1.CSINodeDriver
-allocatable @804
+allocatable @814
 name* s
 nodeID* s
 topologyKeys [s]
 :storage.v1.VolumeNodeResources
 count l
+:storage.v1.CSINodeDriverRegistration
+name s 38-
+nodeID s 38-
 :storage.v1.CSINodeList
 apiVersion s
-items* [@801]
+items* [@811]
 kind s
 metadata @19
 :storage.v1.CSIStorageCapacity
@@ -4325,12 +4387,12 @@ nodeTopology @13
 storageClassName* s
 :storage.v1.CSIStorageCapacityList
 apiVersion s
-items* [@806]
+items* [@817]
 kind s
 metadata @19
 :storage.v1.StorageClass
 allowVolumeExpansion b
-allowedTopologies [@809]
+allowedTopologies [@820]
 apiVersion s
 kind s
 metadata @1
@@ -4340,31 +4402,31 @@ provisioner* s
 reclaimPolicy s
 volumeBindingMode s
 :core.v1.TopologySelectorTerm
-matchLabelExpressions [@810]
+matchLabelExpressions [@821]
 :core.v1.TopologySelectorLabelRequirement
 key* s
 values* [s]
 :storage.v1.StorageClassList
 apiVersion s
-items* [@808]
+items* [@819]
 kind s
 metadata @19
 :storage.v1.VolumeAttachment
 apiVersion s
 kind s
 metadata @1
-spec* @813
+spec* @824
 status a
 :storage.v1.VolumeAttachmentSpec
 attacher* s
 nodeName* s
-source* @814
+source* @825
 :storage.v1.VolumeAttachmentSource
-inlineVolumeSpec @364
+inlineVolumeSpec @369
 persistentVolumeName s
 :storage.v1.VolumeAttachmentList
 apiVersion s
-items* [@812]
+items* [@823]
 kind s
 metadata @19
 :storage.v1.VolumeAttributesClass
@@ -4375,7 +4437,7 @@ metadata @1 34-
 parameters {s} 34-
 :storage.v1.VolumeAttributesClassList
 apiVersion s 34-
-items* [@816] 34-
+items* [@827] 34-
 kind s 34-
 metadata @19 34-
 :storage.v1alpha1.VolumeAttributesClass
@@ -4386,7 +4448,7 @@ metadata @1 -34
 parameters {s} -34
 :storage.v1alpha1.VolumeAttributesClassList
 apiVersion s -34
-items* [@818] -34
+items* [@829] -34
 kind s -34
 metadata @19 -34
 :storage.v1beta1.VolumeAttributesClass
@@ -4397,54 +4459,54 @@ metadata @1 31-36
 parameters {s} 31-36
 :storage.v1beta1.VolumeAttributesClassList
 apiVersion s 31-36
-items* [@820] 31-36
+items* [@831] 31-36
 kind s 31-36
 metadata @19 31-36
 :storagemigration.v1.StorageVersionMigration
 apiVersion s 37-
 kind s 37-
 metadata @1 37-
-spec @823 37-
+spec @834 37-
 status a 37-
 :storagemigration.v1.StorageVersionMigrationSpec
-resource* @824 37-
+resource* @835 37-
 :meta.v1.GroupResource
 group* s 35-
 resource* s 35-
 :storagemigration.v1.StorageVersionMigrationList
 apiVersion s 37-
-items* [@822] 37-
+items* [@833] 37-
 kind s 37-
 metadata @19 37-
 :storagemigration.v1alpha1.StorageVersionMigration
 apiVersion s -34
 kind s -34
 metadata @1 -34
-spec @827 -34
+spec @838 -34
 status a -34
 :storagemigration.v1alpha1.StorageVersionMigrationSpec
 continueToken s -34
-resource* @828 -34
+resource* @839 -34
 :storagemigration.v1alpha1.GroupVersionResource
 group s -34
 resource s -34
 version s -34
 :storagemigration.v1alpha1.StorageVersionMigrationList
 apiVersion s -34
-items* [@826] -34
+items* [@837] -34
 kind s -34
 metadata @19 -34
 :storagemigration.v1beta1.StorageVersionMigration
 apiVersion s 35-
 kind s 35-
 metadata @1 35-
-spec @831 35-
+spec @842 35-
 status a 35-
 :storagemigration.v1beta1.StorageVersionMigrationSpec
-resource* @824 35-
+resource* @835 35-
 :storagemigration.v1beta1.StorageVersionMigrationList
 apiVersion s 35-
-items* [@830] 35-
+items* [@841] 35-
 kind s 35-
 metadata @19 35-
 """

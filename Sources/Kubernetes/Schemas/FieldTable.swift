@@ -42,10 +42,10 @@ struct FieldTable: Sendable {
   private var slots = [UInt16](repeating: .max, count: slotCount)
 
   /// Every kind that the API server serves.
-  static let objects = FieldTable(fieldsTable.withUTF8Buffer(Array.init), known: 30...37)
+  static let objects = FieldTable(fieldsTable.withUTF8Buffer(Array.init), known: 30...38)
   /// The configuration files of components.
   static let configurations = FieldTable(
-    configurationsTable.withUTF8Buffer(Array.init), known: 24...37)
+    configurationsTable.withUTF8Buffer(Array.init), known: 24...38)
   /// The kinds of widespread add-ons, in one recent release of each.
   static let addOns = FieldTable(addOnsTable.withUTF8Buffer(Array.init), known: 0...0)
   /// The configurations of Talos, kops, k3s and RKE2, with the field names of all their releases.

@@ -29,6 +29,9 @@ public struct Server: Sendable {
   /// Whether the version is known to be older than a minor.
   func isBefore(_ first: Int) -> Bool { minor.map { $0 < first } ?? false }
 
+  /// Whether the version is known to be a minor or a later one.
+  func isAtLeast(_ first: Int) -> Bool { minor.map { $0 >= first } ?? false }
+
   /// An address or range as the server reads it. It ignores leading zeros in IPv4 until the feature gate
   /// StrictIPCIDRValidation, which is on from 1.36.
   func address(_ text: String) -> String {
