@@ -49,6 +49,10 @@ extension Versions {
       # fails, mitigated: its support ended less than 90 days ago
       -- Node --
       status.nodeInfo.kubeletVersion: ↓v1.34.8
+      # fails, mitigated: GKE has extended support
+      -- Node --
+      metadata.labels: {cloud.google.com/gke-nodepool: main}
+      status.nodeInfo.kubeletVersion: ↓v1.33.5-gke.1000
       # fails, mitigated: EKS has a year of extended support
       -- eks.tf --
       resource "aws_eks_cluster" "main" {
@@ -150,6 +154,10 @@ extension Versions {
     // docs.aws.amazon.com/eks/latest/userguide/kubernetes-versions.html
     if daysLate < 365, running.declared?.isOfEKS ?? (cluster.managedControlPlane == .eks) {
       return "EKS still patches it, at the higher price of extended support"
+    }
+    // cloud.google.com/kubernetes-engine/docs/release-schedule. GKE upgrades the clusters of other channels.
+    if daysLate < 345, running.declared == nil, cluster.managedControlPlane == .gke {
+      return "GKE still patches it in the Extended channel"
     }
     // learn.microsoft.com/azure/aks/long-term-support
     if daysLate < 365, running.declared?.hasLongTermSupport == true {
