@@ -30,11 +30,6 @@ extension Observability {
       kind: Alertmanager
       metadata: {name: main}
       spec: {alertmanagerConfiguration: {name: all}}
-      # not assessed: by default, it gets only the alerts of its own namespace
-      apiVersion: monitoring.coreos.com/v1alpha1
-      kind: AlertmanagerConfig
-      metadata: {name: all}
-      spec: {receivers: [{name: pager, pagerdutyConfigs: [{}]}]}
       # fails, mitigated: the input is not the whole cluster, so alerts may have another way
       apiVersion: monitoring.coreos.com/v1alpha1
       kind: AlertmanagerConfig
@@ -47,30 +42,11 @@ extension Observability {
       spec:
         route: {receiver: ↓none}
         receivers: [{name: none}, {name: pager, pagerdutyConfigs: [{}]}]
-      # passes
-      apiVersion: monitoring.coreos.com/v1alpha1
-      kind: AlertmanagerConfig
-      metadata: {name: all}
-      spec:
-        route: {receiver: none, routes: [{receiver: pager}]}
-        receivers: [{name: none}, {name: pager, pagerdutyConfigs: [{}]}]
-      ---
-      apiVersion: monitoring.coreos.com/v1
-      kind: Alertmanager
-      metadata: {name: main}
-      spec: {alertmanagerConfigMatcherStrategy: {type: None}}
-      # passes
-      -- ConfigMap alertmanager --
-      data:
-        alertmanager.yml: |
-          receivers: [{name: mail, email_configs: [{to: ops@example.com}]}]
       # fails, mitigated
       -- ConfigMap ↓alertmanager --
       data:
         alertmanager.yml: |
           receivers: [{name: "null"}]
-      # not assessed
-      {apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {name: m}}
       # fails, mitigated
       -- input.yaml --
       apiVersion: monitoring.coreos.com/v1alpha1
@@ -90,6 +66,46 @@ extension Observability {
         route:
           receiver: chat
           routes: [{receiver: ↓none, matchers: [{name: severity, value: critical}]}]
+      # fails, mitigated
+      -- release.yaml --
+      apiVersion: helm.toolkit.fluxcd.io/v2
+      kind: HelmRelease
+      metadata: {name: main}
+      spec:
+        chart: {spec: {chart: kube-prometheus-stack}}
+        values: {alertmanager: {config: {route: {receiver: "null"}, receivers: [{name: ↓"null"}]}}}
+      # fails, mitigated: only the heartbeat is sent
+      -- ConfigMap ↓alertmanager --
+      data:
+        alertmanager.yml: |
+          route: {receiver: none, routes: [{receiver: ping, matchers: [alertname = Watchdog]}]}
+          receivers: [{name: none}, {name: ping, webhook_configs: [{}]}]
+      """,
+    further: """
+      # not assessed: by default, it gets only the alerts of its own namespace
+      apiVersion: monitoring.coreos.com/v1alpha1
+      kind: AlertmanagerConfig
+      metadata: {name: all}
+      spec: {receivers: [{name: pager, pagerdutyConfigs: [{}]}]}
+      # passes
+      apiVersion: monitoring.coreos.com/v1alpha1
+      kind: AlertmanagerConfig
+      metadata: {name: all}
+      spec:
+        route: {receiver: none, routes: [{receiver: pager}]}
+        receivers: [{name: none}, {name: pager, pagerdutyConfigs: [{}]}]
+      ---
+      apiVersion: monitoring.coreos.com/v1
+      kind: Alertmanager
+      metadata: {name: main}
+      spec: {alertmanagerConfigMatcherStrategy: {type: None}}
+      # passes
+      -- ConfigMap alertmanager --
+      data:
+        alertmanager.yml: |
+          receivers: [{name: mail, email_configs: [{to: ops@example.com}]}]
+      # not assessed
+      {apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {name: m}}
       # fails, complete: no alert has this severity
       apiVersion: monitoring.coreos.com/v1alpha1
       kind: AlertmanagerConfig
@@ -128,14 +144,6 @@ extension Observability {
       kind: VMAlertmanagerConfig
       metadata: {name: all}
       spec: {receivers: [{name: pager, pagerduty_configs: [{}]}]}
-      # fails, mitigated
-      -- release.yaml --
-      apiVersion: helm.toolkit.fluxcd.io/v2
-      kind: HelmRelease
-      metadata: {name: main}
-      spec:
-        chart: {spec: {chart: kube-prometheus-stack}}
-        values: {alertmanager: {config: {route: {receiver: "null"}, receivers: [{name: ↓"null"}]}}}
       # passes
       -- release.yaml --
       apiVersion: helm.toolkit.fluxcd.io/v2
@@ -153,12 +161,6 @@ extension Observability {
       spec:
         route: {receiver: pager, routes: [↓{receiver: none}]}
         receivers: [{name: none}, {name: pager, pagerdutyConfigs: [{}]}]
-      # fails, mitigated: only the heartbeat is sent
-      -- ConfigMap ↓alertmanager --
-      data:
-        alertmanager.yml: |
-          route: {receiver: none, routes: [{receiver: ping, matchers: [alertname = Watchdog]}]}
-          receivers: [{name: none}, {name: ping, webhook_configs: [{}]}]
       """,
     judging: \.alertConfigurations
   ) { configuration, cluster in

@@ -36,6 +36,61 @@ extension Workloads {
       - ↓name: web
       -- Service --
       spec.ports: [{port: 80, targetPort: 8080}]
+      # fails, mitigated: the workload is a worker, a helper, or a tool for staff
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Deployment mail-worker --
+      spec.template.metadata.labels: {app: web}
+      spec.template.spec.containers:
+      - ↓name: web
+      # fails, mitigated: it is a database with one replica
+      -- Service --
+      spec.ports: [{port: 5432}]
+      -- Deployment --
+      spec.replicas: 1
+      spec.template.spec.containers:
+      - ↓{name: db, image: "docker.io/library/postgres:17.6"}
+      # fails, mitigated: the proxy starts sooner than the application behind it
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, readinessProbe: {httpGet: {path: /ready, port: 8080}}}
+      - ↓{name: proxy, image: "nginx:1.29.1", ports: [{containerPort: 80}]}
+      # fails, mitigated: the image is a custom build of a proxy
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, readinessProbe: {httpGet: {path: /ready, port: 8080}}}
+      - ↓{name: proxy, image: "shop-caddy:1", ports: [{containerPort: 80}]}
+      # fails, mitigated: it is a part of Argo CD
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Deployment --
+      spec.template.spec.containers: [↓{name: a, image: "quay.io/argoproj/argocd:v3.2.0"}]
+      # fails, mitigated: it is the cleanup controller of Kyverno
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Deployment --
+      spec.template.spec.containers: [↓{name: a, image: "ghcr.io/kyverno/cleanup-controller:v1.16.0"}]
+      # fails, mitigated: no other pod could take the requests
+      -- Service --
+      spec.ports: [{port: 80}]
+      -- Pod --
+      metadata.labels: {app: web}
+      spec.containers: [↓{name: a, image: "registry.example/web:1.0"}]
+      # fails, mitigated: beside real workloads, nginx only shows its welcome page
+      -- Deployment app-{1..5} --
+      spec.template.metadata.labels: {app: other}
+      -- Deployment nginx --
+      spec.replicas: 2
+      spec.template.metadata.labels: {app: web}
+      spec.template.spec.containers: [↓{name: web, image: "nginx:1.29"}]
+      -- Service --
+      spec.ports: [{port: 80}]
+      """,
+    further: """
       # fails: the fix sets the strategy first, because the new pod cannot use the volume of the old one
       -- Deployment --
       spec.template.spec:
@@ -118,13 +173,6 @@ extension Workloads {
       spec.template.spec.containers:
       - {name: otel, image: "otel/opentelemetry-collector:0.120.0"}
       - ↓{name: web, image: "registry.example/web:1.0", ports: [{containerPort: 80}]}
-      # fails, mitigated: the workload is a worker, a helper, or a tool for staff
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- Deployment mail-worker --
-      spec.template.metadata.labels: {app: web}
-      spec.template.spec.containers:
-      - ↓name: web
       # passes: a sidecar for telemetry should not decide whether the application gets requests
       -- Service --
       spec.ports: [{name: http, port: 80}, {name: otlp, port: 4317}]
@@ -139,27 +187,6 @@ extension Workloads {
       -- Deployment --
       spec.template.spec.containers:
       - {name: web, readinessProbe: ↓{exec: {command: [/bin/true]}}}
-      # fails, mitigated: it is a database with one replica
-      -- Service --
-      spec.ports: [{port: 5432}]
-      -- Deployment --
-      spec.replicas: 1
-      spec.template.spec.containers:
-      - ↓{name: db, image: "docker.io/library/postgres:17.6"}
-      # fails, mitigated: the proxy starts sooner than the application behind it
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: web, readinessProbe: {httpGet: {path: /ready, port: 8080}}}
-      - ↓{name: proxy, image: "nginx:1.29.1", ports: [{containerPort: 80}]}
-      # fails, mitigated: the image is a custom build of a proxy
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- Deployment --
-      spec.template.spec.containers:
-      - {name: web, readinessProbe: {httpGet: {path: /ready, port: 8080}}}
-      - ↓{name: proxy, image: "shop-caddy:1", ports: [{containerPort: 80}]}
       # fails: the proxy of the mesh does not stand for the application
       -- Deployment --
       spec.template.spec.containers:
@@ -174,22 +201,6 @@ extension Workloads {
       spec.template.spec.containers:
       - {name: web, ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 80}}}
       - {name: jobs, ports: [{containerPort: 80}], command: [celery, -A, shop, worker]}
-      # fails, mitigated: it is a part of Argo CD
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- Deployment --
-      spec.template.spec.containers: [↓{name: a, image: "quay.io/argoproj/argocd:v3.2.0"}]
-      # fails, mitigated: it is the cleanup controller of Kyverno
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- Deployment --
-      spec.template.spec.containers: [↓{name: a, image: "ghcr.io/kyverno/cleanup-controller:v1.16.0"}]
-      # fails, mitigated: no other pod could take the requests
-      -- Service --
-      spec.ports: [{port: 80}]
-      -- Pod --
-      metadata.labels: {app: web}
-      spec.containers: [↓{name: a, image: "registry.example/web:1.0"}]
       # fails: only the exporter is probed
       -- Deployment --
       spec.template.spec.containers:
@@ -197,15 +208,6 @@ extension Workloads {
       - {name: a, image: "nginx-exporter:1", ports: [{containerPort: 9113}], readinessProbe: {tcpSocket: {port: 9113}}}
       -- Service --
       spec.ports: [{name: web, port: 8080}, {name: stats, port: 9113}]
-      # fails, mitigated: beside real workloads, nginx only shows its welcome page
-      -- Deployment app-{1..5} --
-      spec.template.metadata.labels: {app: other}
-      -- Deployment nginx --
-      spec.replicas: 2
-      spec.template.metadata.labels: {app: web}
-      spec.template.spec.containers: [↓{name: web, image: "nginx:1.29"}]
-      -- Service --
-      spec.ports: [{port: 80}]
       """,
     judging: probedContainers, where: concerns
   ) { subject, cluster in

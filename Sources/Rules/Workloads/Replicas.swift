@@ -28,6 +28,28 @@ extension Workloads {
       # fails
       -- Deployment --
       spec.replicas: ↓1
+      # fails, mitigated: with Recreate, two pods may not be meant to run at the same time
+      -- Deployment --
+      spec.replicas: ↓1
+      spec.strategy: {type: Recreate}
+      -- Ingress --
+      spec.defaultBackend.service: {name: web, port: {number: 80}}
+      # fails, mitigated: the workload is a worker, a helper, or a tool for staff
+      -- Deployment mail-worker --
+      spec.replicas: ↓1
+      spec.template.metadata.labels: {app: web}
+      # fails, mitigated: it stores data, but is not a database
+      -- Deployment --
+      spec.replicas: ↓1
+      spec.template.spec.containers: [{name: web, env: [{name: DB, value: "sqlite:///web.db"}]}]
+      # fails, mitigated: it writes to a folder of its node
+      -- Deployment --
+      spec.replicas: ↓1
+      spec.template.spec:
+        containers: [{name: web, volumeMounts: [{name: data, mountPath: /data}]}]
+        volumes: [{name: data, hostPath: {path: /srv/web}}]
+      """,
+    further: """
       # fails: the default is one replica
       -- StatefulSet ↓web --
       # not assessed: only its controller tells how many pods there are
@@ -109,12 +131,6 @@ extension Workloads {
       -- Deployment --
       spec:
         replicas: ↓1  # This must be 2 in production.
-      # fails, mitigated: with Recreate, two pods may not be meant to run at the same time
-      -- Deployment --
-      spec.replicas: ↓1
-      spec.strategy: {type: Recreate}
-      -- Ingress --
-      spec.defaultBackend.service: {name: web, port: {number: 80}}
       # not applicable: a controller with Recreate, to which no route leads
       -- Deployment --
       spec.template.spec.serviceAccountName: controller
@@ -142,8 +158,7 @@ extension Workloads {
       # not applicable: it has no leader election, so two replicas would conflict
       -- Deployment --
       spec.replicas: 1
-      spec.template.spec.containers:
-      - {name: a, image: "quay.io/prometheus-operator/prometheus-operator:v0.86.1"}
+      spec.template.spec.containers: [{name: a, image: "prometheus-operator/prometheus-operator:v0.86.1"}]
       # not applicable: two replicas would export every metric twice
       -- Deployment --
       spec.replicas: 1
@@ -156,8 +171,7 @@ extension Workloads {
       # not applicable: two would renew their keys without each other
       -- Deployment --
       spec.replicas: 1
-      spec.template.spec.containers:
-      - {name: a, image: "docker.io/bitnami/sealed-secrets-controller:0.32.2"}
+      spec.template.spec.containers: [{name: a, image: "bitnami/sealed-secrets-controller:0.32.2"}]
       # not applicable: each Vaultwarden tells only its own clients of changes
       -- Deployment --
       spec.replicas: 1
@@ -275,24 +289,10 @@ extension Workloads {
       spec.replicas: 1
       spec.template.metadata.labels: {app: web}
       spec.template.spec.containers: [{name: web, image: "registry.example/web:1.5"}]
-      # fails, mitigated: the workload is a worker, a helper, or a tool for staff
-      -- Deployment mail-worker --
-      spec.replicas: ↓1
-      spec.template.metadata.labels: {app: web}
-      # fails, mitigated: it stores data, but is not a database
-      -- Deployment --
-      spec.replicas: ↓1
-      spec.template.spec.containers: [{name: web, env: [{name: DB, value: "sqlite:///web.db"}]}]
       # passes: the Rollout runs the pods
       -- Deployment --
       -- Rollout --
       spec: {replicas: 3, workloadRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
-      # fails, mitigated: it writes to a folder of its node
-      -- Deployment --
-      spec.replicas: ↓1
-      spec.template.spec:
-        containers: [{name: web, volumeMounts: [{name: data, mountPath: /data}]}]
-        volumes: [{name: data, hostPath: {path: /srv/web}}]
       # fails: it only reads the folder
       -- Deployment --
       spec.replicas: ↓1
