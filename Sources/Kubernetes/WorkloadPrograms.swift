@@ -216,7 +216,8 @@ extension Container {
   /// The same, whatever privileges it has.
   public var onlyWaits: Bool {
     if image?.baseName.hasPrefix("pause") == true { return true }
-    if node["stdin"]?.bool == true, node["command"].items.count == 1, arguments.count == 1,
+    if node["stdin"]?.bool == true || node["tty"]?.bool == true, node["command"].items.count == 1,
+      arguments.count == 1,
       ["sh", "bash"].contains(arguments[0].text?.lastPiece("/"))
     {
       return true

@@ -36,7 +36,7 @@ import Testing
       "crontab":
         "0 * * * * root P=canary /opt/etcd-backup.sh canary >> /log/etcd.log\n1 * * * * root curl canary\n",
       "fstab": "//a /b cifs pw=canary 0 0\n/swap none swap sw 0 0\n"
-        + "tmpfs\t/var/lib/etcd tmpfs size=1g\n# a /canary b\ntmpfs /c tmpfs noauto\n",
+        + "tmpfs\t/var/lib/etcd tmpfs size=1g\n//a /b pw=canary\ntmpfs /c tmpfs noauto\n",
     ]
     for (name, text) in files { try sandbox.write(text, "answers/\(name)") }
     var text = try #require(Script.all.last?.text.components(separatedBy: "\ncollect_host\n").first)

@@ -10,6 +10,7 @@ import Text
 
   @Test(arguments: [
     "⟨echo 262144 > /proc/sys/vm/max_map_count¦echo a > /proc/sys/kernel/core_pattern⟩",
+    "echo 1 > /proc/sys/vm/⟨swappiness¦drop_caches⟩", "echo 1 ⟨>¦>/host/a⟩ /proc/sys/vm/swappiness",
     "echo ⟨1¦$(cat /a)⟩ > /proc/sys/vm/overcommit_memory",
     "N=2; IS=$(⟨sysctl¦curl⟩ -n vm.a); if [ $N -gt $IS ]; then sysctl -w vm.a=$N; fi",
   ])
@@ -61,6 +62,16 @@ import Text
     spec.template.spec.volumes: [{name: a, hostPath: {path: /etc}}]
     spec.template.spec.containers:
     - {name: a, volumeMounts: [{name: a, mountPath: /a, readOnly: true, subPath: ⟨localtime¦shadow⟩}]}
+
+    pods/namespace-level
+    -- Namespace shop --
+    metadata.labels: {pod-security.kubernetes.io/enforce: privileged}
+    -- Deployment --
+    -- release.yaml --
+    apiVersion: helm.toolkit.fluxcd.io/v2
+    kind: HelmRelease
+    metadata: {name: storage, namespace: shop}
+    spec: {chart: {spec: {chart: ⟨rook-ceph¦minio⟩}}}
 
     pods/no-host-namespaces
     -- CronJob kube-system/defrag --

@@ -33,7 +33,7 @@ import Text
     let text = """
       apiVersion: v1
       kind: Namespace
-      metadata: {name: shop, labels: {pod-security.kubernetes.io/enforce: privileged}}
+      metadata: {name: shop}
       ---
       apiVersion: helm.toolkit.fluxcd.io/v2
       kind: HelmRelease

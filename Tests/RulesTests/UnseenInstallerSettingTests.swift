@@ -57,6 +57,11 @@ import Text
     cluster:
       ⟨secretboxEncryptionSecret¦secret⟩: op://cluster/talos/key
 
+    apiserver/encryption-at-rest partial
+    \(talos)
+    -- ⟨patches¦staging⟩/secrets.yaml --
+    cluster: {secretboxEncryptionSecret: "op://cluster/talos/key"}
+
     nodes/kubelet-authorization partial
     \(kops)
       kubernetesVersion: 1.⟨19¦18⟩.3

@@ -119,13 +119,14 @@ copy_system_settings() {
   for unit in /etc/systemd/system/swap.target /etc/systemd/system/*.swap; do
     [ ! -L "$unit" ] || swap='s/.*//'
   done
-  ! grep -rqs swapoff /etc/cron* /var/spool/cron /etc/systemd/system /etc/rc.local || swap='s/.*//'
+  ! grep -rhs swapoff /etc/cron* /var/spool/cron /etc/systemd/system /etc/rc.local |
+    grep -qv '^ExecStop' || swap='s/.*//'
   # Of other mounts, only the place and the type.
   copy_parts "/[[:space:]]swap[[:space:]]/$swap"'
     /noauto/{/x-systemd.automount/!s/.*//;}
-    /^[[:space:]]*[^#[:space:]]+[[:space:]]+\//!s/.*//
-    s/^[[:space:]]*[^[:space:]]+[[:space:]]+([^[:space:]]+)[[:space:]]+([^[:space:]]+).*/none \1 \2/' \
-    /etc/fstab
+    s/[[:space:]]+/ /g; s/^ //
+    s/^[^# ]+ (\/[^ ]*) ([[:alnum:]._-]+)( .*)?$/ none \1 \2/
+    /^ /!s/.*//; s/^ //' /etc/fstab
 }
 
 # Copies a file that something names, if it is of Kubernetes or etcd.

@@ -41,7 +41,7 @@ value_functions='
     return value ~ /^(replace|placeholder|(your|unused)[-_]|insert|dummy|bogus|change_me_|example_)|password-placeholder|_placeholder$/ ||
       value ~ /^(foo|bar|foobar|barfoo|redacted|optional|required|todo|fixme|unused|not[-_]?used|ignored|n\/a|no-?(auth|password))$|[$][({]|[{][{]/ ||
       value ~ /^(to[-_. ]?(replace|be[-_. ]?(replaced|filled|added))|(smtp|[eg]?mail)[-_]pass(word)?)$|^xxxxxxxx-xxxx-|csrftoken$/ ||
-      value ~ /^([[]redacted[]]?|unset|always|on_create|x-oauth-basic|otherpass|radiusclientsecret|%p|(removed_default|(thisis)?notareal|not-a-real).*)$/ ||
+      value ~ /^([[]redacted[]]?|unset|always|on_create|otherpass|radiusclientsecret|%p|(removed_default|(thisis)?notareal|not-a-real).*)$/ ||
       value ~ /^(os[.](environ|getenv)|process[.]env|env([.:]|\/)|projects\/|ref[+]|%%env_|enc[[(]|[{]cipher[}])./ ||
       value ~ /^!secret[.]yaml/ ||
       value ~ /^(~?vault|bao|env[Rr]ef|urn:k8s:secret|encrypted|gcp:secretmanager|gcp-secret|file|secret|k8s|arn|ssm|base64[+]age):./

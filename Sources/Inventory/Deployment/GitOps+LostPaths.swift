@@ -100,9 +100,7 @@ extension GitOps {
   /// `apps/shop`.
   private func isLostBeside(_ needed: NeededPath) -> Bool {
     let above = needed.path.pieces("/").filter { $0 != "." }.dropLast()
-    guard above.count > 1, needed.object.kind == "Kustomization",
-      !ignores.isBesideApplications(sourceOf: needed.object)
-    else { return false }
+    guard above.count > 1, needed.object.kind == "Kustomization" else { return false }
     let file = tree.path(of: needed.node.location.outermost.file)
     return tops.contains {
       file.isInside("\($0)/\(above.joined(separator: "/"))") && !exists(needed.path, below: $0)

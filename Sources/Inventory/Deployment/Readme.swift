@@ -70,6 +70,7 @@ struct Readme {
     let opening: String = (first ?? "").pieces(" ").prefix(4).joined(separator: " ")
     if opening.hasPrefix("my "), Self.homeLabs.contains(where: opening.holds) { return true }
     return Self.introducesHomeLab(first ?? "") || head.holds("welcome to my personal kubernetes")
+      || first?.holds(" personal k3s cluster") == true
       || lines.contains { line in
         owned.contains(where: line.holds) && Self.homeLabs.contains(where: line.holds)
           || line.holds("repository for") && line.holds(" home infrastructure")

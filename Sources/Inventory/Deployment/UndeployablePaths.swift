@@ -45,7 +45,9 @@ extension Cluster {
             + " The whole path is applied as soon as it builds, so preview the changes first (flux diff kustomization, argocd app diff)."
         }
       case .outsideFolder:
-        if inputs.deployment.flux.isPartial, notes[index].doubt == nil {
+        if inputs.deployment.flux.isPartial, notes[index].doubt == nil,
+          notes[index].message.holds("is outside")
+        {
           notes[index].doubt = "Argo CD's settings outside the input may allow it"
         }
       case .emptyPatch, .joinedNamespaces, .unknownField, .cycle, .other: break

@@ -9,22 +9,32 @@ extension Cluster {
   /// Whether a patch for Talos has the key that encrypts Secrets.
   public var patchesKeyOfTalos: Bool {
     talosPatches.contains { patch in
-      patch["cluster"]["secretboxEncryptionSecret"] ?? patch["cluster"]["aescbcEncryptionSecret"]
-        != nil
+      let key =
+        patch["cluster"]["secretboxEncryptionSecret"] ?? patch["cluster"]["aescbcEncryptionSecret"]
+      return key?.text?.isEmpty == false
     }
   }
 
-  /// How many machines the patches name that hold the virtual address of the control plane.
+  /// How many machines the patches name that hold one virtual address of a control plane.
   var talosMachinesWithAddress: Int {
-    let names = talosPatches.compactMap { patch -> String? in
+    var names: [String: Set<String>] = [:]
+    for patch in talosPatches {
       let network = patch["machine"]["network"]
-      return network["interfaces"].items.contains { $0["vip"] != nil }
-        ? network["hostname"]?.text : nil
+      guard let name = network["hostname"]?.text else { continue }
+      for interface in network["interfaces"].items {
+        if let address = interface["vip"]["ip"]?.text { names[address, default: []].insert(name) }
+      }
     }
-    return Set(names).count
+    return names.values.map(\.count).max() ?? 0
   }
 
+  /// Without those in the folder of another environment.
   private var talosPatches: [Node] {
-    read.possibleTalosPatches + talosConfigurations.map(\.node).filter { $0["version"] == nil }
+    let documents = talosConfigurations.map(\.node)
+    let ranks = documents.filter { $0["version"] != nil }.map { EnvironmentRank($0.location.path) }
+    return (read.possibleTalosPatches + documents).filter { patch in
+      let rank = EnvironmentRank(patch.location.path)
+      return patch["version"] == nil && (rank == .unknown || ranks.contains(rank))
+    }
   }
 }

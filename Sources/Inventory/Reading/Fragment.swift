@@ -63,7 +63,11 @@ enum Fragment {
     }
     let metadata = object.node["metadata"]
     if metadata != nil, metadata["name"] == nil, metadata["generateName"] == nil { return true }
-    if isEmptyService(object) { return true }
+    if object.kind == "Service", object.group.isEmpty,
+      ["ports", "selector", "externalName", "clusterIP"].allSatisfy({ object.spec[$0] == nil })
+    {
+      return true
+    }
     if object.kind == "CronJob", object.spec["jobTemplate"] == nil { return true }
     let containers = object.template?.spec["containers"].items ?? []
     if containers.contains(where: { $0["image"] == nil }) { return true }
@@ -115,13 +119,6 @@ enum Fragment {
       || parts.dropLast().contains { $0 == "patches" || $0.hasSuffix("-patches") }
   }
 
-  private static func isEmptyService(_ object: Object) -> Bool {
-    object.kind == "Service" && object.group.isEmpty
-      && ["ports", "selector", "externalName", "clusterIP"].allSatisfy {
-        object.spec[$0] == nil || object.spec[$0]?.string == ""
-      }
-  }
-
   /// Whether Flux merges it into an object of the cluster, or does not apply it (fluxcd.io/flux/faq, "How
   /// to patch CoreDNS and other pre-installed addons").
   private static func isAppliedInPart(_ object: Object) -> Bool {
@@ -129,7 +126,11 @@ enum Fragment {
       let mark =
         marks["kustomize.toolkit.fluxcd.io/ssa"] ?? marks["kustomize.toolkit.fluxcd.io/reconcile"]
       // With any policy, Flux can add labels and annotations to the Service of a chart.
-      if mark != nil, isEmptyService(object) { return true }
+      if mark != nil, object.kind == "Service",
+        object.spec.entries.allSatisfy({ $0.value.string == "" })
+      {
+        return true
+      }
       return mark.map { ["merge", "ignore", "disabled"].contains($0.lowercased()) } ?? false
     }
   }

@@ -6,8 +6,8 @@ extension LiteralCredential {
     "disabled", "foo", "bar", "foobar", "barfoo", "redacted", "[redacted]", "optional",
     "required", "todo", "fixme", "unused", "not-used", "not_used", "notused", "ignored", "n/a",
     "noauth", "no-auth", "nopassword", "no-password", "unset",
-    // The choices of Ansible's `update_password`, and GitHub's word for "the user name is the token".
-    "always", "on_create", "x-oauth-basic",
+    // The choices of Ansible's `update_password`.
+    "always", "on_create",
     // The example of snmp_exporter's generator, which its output keeps where nothing uses it.
     "otherpass",
     // The attribute of LDAP that FreeRADIUS names in its module ldap.

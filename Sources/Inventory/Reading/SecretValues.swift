@@ -208,10 +208,10 @@ extension Redaction {
     return lines.allSatisfy { line in
       let text = String(decoding: line, as: UTF8.self)
       let plain = text.drop { $0 == " " || $0 == "\t" || $0 == "-" }
-      if isInCertificate || plain == "BEGIN CERTIFICATE-----" {
-        isInCertificate = !plain.hasPrefix("END ")
-        return !plain.holds(":")
-      }
+      isInCertificate =
+        plain == "BEGIN CERTIFICATE-----"
+        || isInCertificate && plain.utf8.allSatisfy(Redaction.isBase64)
+      if isInCertificate || plain == "END CERTIFICATE-----" { return true }
       if plain.isEmpty || "#;[]{}".contains(plain.first ?? "#") { return true }
       if plain.hasSuffix(":") {
         list = plain.lowercased()

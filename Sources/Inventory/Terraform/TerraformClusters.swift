@@ -171,6 +171,7 @@ extension Block {
     }
     let major = Int((self["version"]?.text ?? "20").drop { !$0.isNumber }.prefix(while: \.isNumber))
     return major ?? 0 >= 20 && self["create_access_entry"]?.truth != false
+      && self["create"]?.truth != false
   }
 
   private var callsAKS: Bool { source.lowercased() == "azure/aks/azurerm" }

@@ -303,7 +303,7 @@ extension TrafficFacts {
 
   private var hasApplication: Bool {
     cluster.cache.hasApplication.value {
-      !cluster.releases.isEmpty
+      !cluster.chartsWithValues.isEmpty
         || cluster.longRunningWorkloads.contains {
           $0.roleByName == nil && !$0.isNamedForAdministrators && !$0.keepsData && isServed($0)
             && !onlyRedirects($0)

@@ -195,7 +195,15 @@ extension APIServer {
   private static func access(ofKops spec: Node?, in cluster: Cluster) -> Verdict {
     let balancer = spec["api"]["loadBalancer"] ?? spec["topology"]["api"]
     let types = spec["subnets"].items.map { $0["type"]?.text ?? "" }
-    let isPrivate = types.contains("Private") && Set(types).isSubset(of: ["Private", "Utility"])
+    let utility = spec["subnets"].items.filter { $0["type"]?.text == "Utility" }.map {
+      $0["name"]?.text
+    }
+    let isPrivate =
+      types.contains("Private") && Set(types).isSubset(of: ["Private", "Utility"])
+      && !cluster.configurations("InstanceGroup").contains { group in
+        group.spec["role"]?.text != "Bastion"
+          && group.spec["subnets"].items.contains { utility.contains($0.text) }
+      }
     // With spec.api.dns, clients connect to the hosts themselves.
     let isInternal =
       balancer["type"]?.text == "Internal"

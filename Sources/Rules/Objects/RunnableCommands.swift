@@ -110,7 +110,8 @@ extension Objects {
           fix: "Use [sh, -c, \"the whole command line\"], if the image has a shell.")
       }
       guard let call = ShellCall(words[...]), let script = call.script.text,
-        let next = call.parameters.first(where: { $0.text != "" && $0.text != "--" })
+        let next = call.parameters.first,
+        !call.parameters.allSatisfy({ $0.text == "" || $0.text == "--" })
       else { continue }
       if !script.holds("$"), !script.holds(" "), !script.holds("\n") {
         return .fails(

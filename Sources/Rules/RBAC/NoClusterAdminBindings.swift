@@ -198,7 +198,7 @@ extension RBAC {
   static func isOfOperators(_ group: String, in binding: Binding) -> Bool {
     let name = group.lowercased().lastPiece(":")
     let own = binding.object.name.lowercased()
-    let words = name.prefix { $0 != "@" }.pieces(atAnyOf: "-_").filter { $0 != "team" }
+    let words = name.prefix { $0 != "@" }.pieces("-").filter { $0 != "team" }
     return ["sre", "devops", "oncall", "ops"].contains(words.last ?? "") || words == ["platform"]
       || name.pieces("-").map(\.count) == [8, 4, 4, 4, 12]
         && ["admin", "kubeadmin", "kube-admin", "cluster-admins", "aks-admin"].contains(

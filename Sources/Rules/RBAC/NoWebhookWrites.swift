@@ -16,11 +16,10 @@ extension RBAC {
       """,
     fix: """
       If the application creates its webhook configurations at runtime, as Kyverno does, it needs \
-      the permission: waive the finding. If its \
-      manifests include the configurations, remove any create verb. Move update, patch and delete \
-      to a separate rule, with resourceNames for those configurations, and for those of add-ons that \
-      use the same service account. Leave get, list and watch as they are. Use the names that they have in the cluster: \
-      kustomize does not add its namePrefix to these resourceNames.
+      the permission: waive the finding. Otherwise, remove any create verb, and move update, patch \
+      and delete to a separate rule with resourceNames. List all configurations that this service \
+      account manages, including those of add-ons, by their names in the cluster: kustomize does \
+      not add its namePrefix here.
       """,
     aliases: [
       "CIS 5.1.12", "C-0281", "KSV-0114", "CKV_K8S_155", "control_webhooks",
