@@ -3,8 +3,7 @@ enum SecretReference {
   /// Of 1Password, Vault, OpenBao, vals, Traefik, Datadog, Spinnaker, Google Cloud, HolmesGPT and Zigbee2MQTT.
   private static let stores: [StaticString] = [
     "op://", "secret://", "vault:", "~vault:", "bao:", "ref+", "urn:k8s:secret:", "%%env_",
-    "encrypted:",
-    "gcp:secretmanager:", "gcp-secret:", "envRef:", "!secret.yaml",
+    "encrypted:", "gcp:secretmanager:", "gcp-secret:", "envRef:", "!secret.yaml",
   ]
 
   /// Without regard to case. Those of variables are from LiteLLM, Python, Node.js and Vector.
