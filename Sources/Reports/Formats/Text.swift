@@ -143,7 +143,9 @@ extension AreaScore {
     case .critical: return paper.ink("[X] ", .alarm)
     case .high: return paper.ink("[!] ", .red)
     case .medium, .low: return paper.ink("[~] ", .yellow)
-    case .info, nil: return paper.ink("[ok]", .green)
+    case .info, nil:
+      // A few passes do not vouch for an area in which most checks could not run.
+      return notAssessed > passed + failed ? paper.ink("[?] ", .yellow) : paper.ink("[ok]", .green)
     }
   }
 }
