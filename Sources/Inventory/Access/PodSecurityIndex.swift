@@ -106,12 +106,14 @@ extension Object {
         && spec["validationFailureActionOverrides"] == nil
         && rules.allSatisfy { $0["failureAction"] == nil }
       return !onlyAudits && (rules.contains { $0["podSecurity"] != nil } || namesPodRights(name))
-    case ("ConstraintTemplate", "templates.gatekeeper.sh"): return namesPodRights(name)
     case ("ClusterAdmissionPolicy", "policies.kubewarden.io"),
       ("ValidatingAdmissionPolicy", "admissionregistration.k8s.io"):
       return namesPodRights(name) || namesPodRights(spec["module"]?.text ?? "")
     case ("SecurityContextConstraints", "security.openshift.io"): return true
-    default: return group == "constraints.gatekeeper.sh" && namesPodRights(kind)
+    default:
+      // A ConstraintTemplate rejects nothing without a constraint.
+      return group == "constraints.gatekeeper.sh" && namesPodRights(kind)
+        && !["dryrun", "warn"].contains(spec["enforcementAction"]?.text)
     }
   }
 

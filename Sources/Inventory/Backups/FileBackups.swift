@@ -35,6 +35,21 @@ extension BackupFacts {
     return requests.prefix(100).first { BackupCoverage.includes(template, $0.namespace) }?.node
   }
 
+  /// Whether the pods, a schedule or Velero's server may ask for a file-system backup. Unless the
+  /// server's arguments are in the input, it may.
+  public func maySaveFiles(of workload: Workload) -> Bool {
+    let fields = ["defaultVolumesToFsBackup", "defaultVolumesToRestic", "resourcePolicy"]
+    return fileBackupFlag != nil
+      || workload.template.annotations["backup.velero.io/backup-volumes"] != nil
+      || plans.contains { plan in
+        let template = plan.object.spec["template"]
+        return fields.contains { template[$0].given != nil && template[$0]?.bool != false }
+      }
+      || !cluster.objects("Deployment", named: "velero").contains {
+        Workload($0)?.runs(["velero"]) == true
+      }
+  }
+
   private func findFileBackupFlag() -> Node? {
     let flags = ["--default-volumes-to-fs-backup", "--default-volumes-to-restic"]
     for workload in cluster.workloads where workload.isLongRunning && workload.runs(["velero"]) {

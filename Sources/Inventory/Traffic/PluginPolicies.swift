@@ -93,6 +93,19 @@ public struct PluginPolicy: Sendable {
     } == true
   }
 
+  /// Whether it is a policy of Cilium whose ingress rules all name pods by their labels.
+  fileprivate var admitsOnlyChosenPods: Bool {
+    object.group == "cilium.io"
+      && parts.flatMap { $0.spec["ingress"].items }.allSatisfy { rule in
+        let peers = rule["fromEndpoints"].items
+        return rule.entries.allSatisfy { ["fromEndpoints", "toPorts"].contains($0.key) }
+          && (rule.entries.isEmpty || !peers.isEmpty)
+          && peers.allSatisfy { peer in
+            LabelSelector(peer)?.keys.contains { !$0.holds("namespace") } == true
+          }
+      }
+  }
+
   /// Whether it is made of empty mappings and lists, and so selects everything.
   private static func isBlank(_ node: Node) -> Bool {
     node.isMapping && node.descendants(limit: 50).allSatisfy { $0.node.text == nil }
@@ -250,6 +263,14 @@ extension TrafficFacts {
   /// Whether a network plugin's own policy isolates the workload's pods for ingress.
   public func isIsolatedByPlugin(_ workload: Workload) -> Bool {
     pluginPolicies.contains { $0.isolates(workload, in: cluster) }
+  }
+
+  /// Whether such policies isolate the workload's pods, and admit only pods with certain labels.
+  public func pluginAdmitsOnlyChosenPods(to workload: Workload) -> Bool {
+    isIsolatedByPlugin(workload)
+      && pluginPolicies.allSatisfy {
+        $0.admitsOnlyChosenPods || $0.selects(workload, .ingress, in: cluster) == false
+      }
   }
 
   /// Whether such a policy may allow DNS in a namespace, whichever pods it selects.

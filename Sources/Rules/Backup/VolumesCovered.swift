@@ -104,27 +104,38 @@ extension Backup {
   }
 
   /// Velero takes neither snapshots nor file backups of hostPath volumes, which the local-path
-  /// provisioner makes by default (velero `pkg/podvolume/backupper.go`, issue 8251).
+  /// provisioner makes by default (velero `pkg/podvolume/backupper.go`, issue 8251). Of the
+  /// volumes of nfs-subdir-external-provisioner, which is no CSI driver, it takes only file backups.
   private static func skippedByVelero(_ workload: Workload, _ cluster: Cluster) -> Verdict? {
     let claims = cluster.claims(of: workload) ?? []
     guard let first = claims.first, let storage = cluster.storageClass(of: first),
-      storage.node["provisioner"]?.text?.holds("local-path") == true,
-      storage.annotations["defaultVolumeType"] != "local",
-      claims.allSatisfy({
-        cluster.storageClass(of: $0) === storage
-          && $0.node["metadata"]["annotations"]["volumeType"] == nil
-      }),
-      // A volume keeps the type with which it was made.
-      !cluster.objects("PersistentVolume").contains(where: {
-        $0.spec["storageClassName"]?.text == storage.name && $0.spec["hostPath"] == nil
-      }),
+      let provisioner = storage.node["provisioner"]?.text,
+      provisioner.holds("local-path") || provisioner.holds("nfs-subdir"),
+      claims.allSatisfy({ cluster.storageClass(of: $0) === storage }),
       workload.template.annotations["pre.hook.backup.velero.io/command"] == nil,
       cluster.backups.plans.allSatisfy({ $0.tool == .velero }),
       !cluster.dumpJobs.contains(where: { $0.namespace == workload.namespace })
     else { return nil }
+    let related = [Related("the StorageClass", at: storage.location)]
+    if provisioner.holds("nfs-subdir") {
+      if cluster.backups.maySaveFiles(of: workload) { return nil }
+      return .fails(
+        "has NFS volumes from StorageClass \(storage.name), whose data Velero skips without file-system backup",
+        related: related,
+        fix:
+          "Install Velero's node agent, set defaultVolumesToFsBackup: true in the Schedule, and test a restore. If the NFS server has its own backups, waive the finding."
+      )
+    }
+    guard storage.annotations["defaultVolumeType"] != "local",
+      claims.allSatisfy({ $0.node["metadata"]["annotations"]["volumeType"] == nil }),
+      // A volume keeps the type with which it was made.
+      !cluster.objects("PersistentVolume").contains(where: {
+        $0.spec["storageClassName"]?.text == storage.name && $0.spec["hostPath"] == nil
+      })
+    else { return nil }
     return .fails(
       "has hostPath volumes from StorageClass \(storage.name), whose data Velero skips",
-      related: [Related("the StorageClass", at: storage.location)],
+      related: related,
       fix:
         "Back up the data with another tool, or move it to a new claim with the annotation volumeType: local, and turn on Velero's file-system backup. Existing volumes keep their type. Then test a restore."
     )
