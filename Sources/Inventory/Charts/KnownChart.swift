@@ -248,7 +248,12 @@ struct KnownChart: Sendable {
     KnownChart(
       name: "kyverno", source: "kyverno", image: "ghcr.io/kyverno/kyverno",
       path: ["admissionController", "container", "image"]
-    ) { release(of: $0, firsts: "3.0=1.10 3.1=1.11 3.2=1.12 3.3=1.13 3.4=1.14 3.5=1.15 3.6=") },
+    ) {
+      release(
+        of: $0,
+        firsts:
+          "3.0=1.10 3.1=1.11 3.2=1.12 3.3=1.13 3.4=1.14 3.5=1.15 3.6=1.16 3.7=1.17 3.8=1.18 3.9=")
+    },
     // cloudnative-pg/charts, history of `charts/cloudnative-pg/Chart.yaml`.
     KnownChart(
       name: "cloudnative-pg", source: "cloudnative-pg",

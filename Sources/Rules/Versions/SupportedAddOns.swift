@@ -162,7 +162,7 @@ extension Versions {
       "Upgrade only while Ceph is healthy, and check which versions of Ceph each release supports."
     // cloudnative-pg/cloudnative-pg, pull request 11083; the removal was postponed several times.
     case "CloudNativePG":
-      "By default, each upgrade of the operator restarts all its databases. If they back up with barmanObjectStore, move to the Barman Cloud Plugin before 1.31, when that field is due to be removed."
+      "By default, each upgrade of the operator restarts all its databases. If they back up with barmanObjectStore, move to the Barman Cloud Plugin before 1.32, when that field is due to be removed."
     // cert-manager.io/docs/releases/upgrading/upgrading-0.10-0.11
     case "cert-manager" where version < Version(major: 0, minor: 11):
       "From 0.11 on, certmanager.k8s.io is ignored: change it to cert-manager.io in resources and Ingress annotations, or certificates are not renewed."
