@@ -71,7 +71,8 @@ extension Paper {
     let isNarrow = width < 100
     let longest = audit.areas.map { columns($0.title) }.max() ?? 0
     let title = min(max(longest, 4), isNarrow ? 26 : 32)
-    let bars = isNarrow ? 10 : 20
+    // The other columns of the heading take 48 characters.
+    let bars = isNarrow ? max(5, min(10, width - title - 48)) : 20
     line(
       ink(
         " \(fitted("AREA", title + 5)) \(fitted("SCORE", 6 + bars))"
@@ -90,6 +91,8 @@ extension Paper {
         let name = "\(worst.severity.rawValue) \(worst.id)"
         let shown = isNarrow ? worst.severity.rawValue : fitted(name, max(8, room)).trimmedEnd
         row += "  " + ink(shown, worst.severity.ink)
+      } else if area.isMostlyUnchecked {
+        row += "  " + ink("unknown", .faint)
       }
       line(row.trimmedEnd)
     }
@@ -136,6 +139,9 @@ extension Readiness {
 extension AreaScore {
   var rules: Int { passed + failed + notAssessed + notApplicable }
 
+  /// Whether it has a score although most of its checks could not run.
+  var isMostlyUnchecked: Bool { score != nil && notAssessed > passed + failed }
+
   /// A symbol for the worst severity, so that the report is clear without colors too.
   func mark(_ paper: Paper) -> String {
     guard score != nil else { return paper.ink("[--]", .faint) }
@@ -144,8 +150,7 @@ extension AreaScore {
     case .high: return paper.ink("[!] ", .red)
     case .medium, .low: return paper.ink("[~] ", .yellow)
     case .info, nil:
-      // A few passes do not vouch for an area in which most checks could not run.
-      return notAssessed > passed + failed ? paper.ink("[?] ", .yellow) : paper.ink("[ok]", .green)
+      return isMostlyUnchecked ? paper.ink("[?] ", .yellow) : paper.ink("[ok]", .green)
     }
   }
 }
