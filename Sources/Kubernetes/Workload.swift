@@ -128,3 +128,20 @@ public final class Workload: Sendable {
       }
   }
 }
+
+extension Workload {
+  /// The addresses to which a login proxy passes requests; `unknown` for a value from a reference.
+  public var upstreams: [Substring] {
+    let running = template.running
+    var found = running.flatMap(\.settings).filter { $0.name == "upstream" }.map {
+      String($0.value)
+    }
+    for variable in running.flatMap(\.environment) {
+      let name: String = variable["name"]?.text ?? ""
+      if name.hasSuffix("UPSTREAM") || name.hasSuffix("UPSTREAMS") {
+        found.append(variable["value"]?.text ?? "unknown")
+      }
+    }
+    return found.joined(separator: ",").pieces(",")
+  }
+}

@@ -132,14 +132,13 @@ extension Workload {
   /// Whether it only asks for a login in front of consoles, judging by the names of their Services.
   private var guardsConsole: Bool {
     guard template.running.count == 1, program?.baseName == "oauth2-proxy" else { return false }
-    let upstreams = template.running.flatMap(\.settings).filter { $0.name == "upstream" }
     let names = [
       "prometheus", "alertmanager", "grafana", "kibana", "opensearch-dashboards",
       "longhorn-frontend", "hubble-ui",
     ]
     return !upstreams.isEmpty
       && upstreams.allSatisfy { upstream in
-        let host = upstream.value.pieces(atAnyOf: ":/.").dropFirst().first ?? ""
+        let host = upstream.pieces(atAnyOf: ":/.").dropFirst().first ?? ""
         return names.contains(where: host.hasSuffix)
       }
   }
@@ -147,9 +146,8 @@ extension Workload {
   /// The names of their images.
   public static let consoles: Set<String> = [
     "kibana", "kibana-oss", "opensearch-dashboards", "grafana", "jaeger-query", "all-in-one",
-    "jaeger",
-    "zipkin", "kiali", "headlamp", "dashboard", "dashboard-web", "kube-ops-view", "kube-web-view",
-    "scope",
+    "jaeger", "zipkin", "zipkin-slim", "kiali", "headlamp", "dashboard", "dashboard-web",
+    "kube-ops-view", "kube-web-view", "scope",
     "pgadmin4", "pgadmin", "phpmyadmin", "adminer", "mongo-express", "redis-commander",
     "redisinsight", "kafka-ui", "akhq", "kafdrop", "cerebro", "portainer", "rancher-dashboard",
     "postgres-operator-ui", "goldpinger", "polaris", "goldilocks", "heapster-grafana-amd64",

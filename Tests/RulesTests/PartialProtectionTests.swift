@@ -78,6 +78,28 @@ import Testing
       - toPorts: [{ports: [{port: "5432"}]}]⟨
         fromEndpoints: [{matchLabels: {app: shop}}]¦⟩
     """,
+    """
+    \(openDatabase)
+      - fromEndpoints: [{matchExpressions: [{key: app, operator: ⟨In¦NotIn⟩, values: [shop]}]}]
+    """,
+    """
+    \(filesOnNFS)
+    \(velero), "--default-volumes-to-fs-backup=⟨$(FILES)¦false⟩"]}
+    -- Schedule --
+    spec.template: {ttl: 720h}
+    """,
+    """
+    pods/no-literal-credentials mitigated
+    -- Deployment --
+    spec.template.spec.containers:
+    - {name: a, args: ["⟨¦--password=Zr48wKq1xPv9 ⟩--relay=turn://peer:x7Kq92mZpLw4@relay.shop.net"]}
+    """,
+    """
+    pods/no-literal-credentials mitigated
+    -- Deployment --
+    spec.template.spec.containers:
+    - {name: a, args: [--server, "⟨turn¦amqp⟩://peer:x7Kq92mZpLw4@relay.shop.net:3478"]}
+    """,
   ])
   func onlyTheSecondFails(_ text: String) throws {
     try Variants.expectOnlySecondToFail(text[...])

@@ -112,8 +112,11 @@ extension Object {
     case ("SecurityContextConstraints", "security.openshift.io"): return true
     default:
       // A ConstraintTemplate rejects nothing without a constraint.
-      return group == "constraints.gatekeeper.sh" && namesPodRights(kind)
-        && !["dryrun", "warn"].contains(spec["enforcementAction"]?.text)
+      guard group == "constraints.gatekeeper.sh", namesPodRights(kind) else { return false }
+      let action = spec["enforcementAction"]?.text
+      return action == "scoped"
+        ? spec["scopedEnforcementActions"].items.contains { $0["action"]?.text == "deny" }
+        : action != "dryrun" && action != "warn"
     }
   }
 

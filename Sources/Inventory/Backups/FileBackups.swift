@@ -38,16 +38,19 @@ extension BackupFacts {
   /// Whether the pods, a schedule or Velero's server may ask for a file-system backup. Unless the
   /// server's arguments are in the input, it may.
   public func maySaveFiles(of workload: Workload) -> Bool {
-    let fields = ["defaultVolumesToFsBackup", "defaultVolumesToRestic", "resourcePolicy"]
-    return fileBackupFlag != nil
-      || workload.template.annotations["backup.velero.io/backup-volumes"] != nil
-      || plans.contains { plan in
-        let template = plan.object.spec["template"]
-        return fields.contains { template[$0].given != nil && template[$0]?.bool != false }
-      }
-      || !cluster.objects("Deployment", named: "velero").contains {
-        Workload($0)?.runs(["velero"]) == true
-      }
+    if workload.template.annotations["backup.velero.io/backup-volumes"] != nil { return true }
+    let words: [String] = cluster.objects("Deployment", named: "velero")
+      .flatMap { $0.template?.containers ?? [] }.flatMap(\.arguments).compactMap(\.text)
+    let mayBeDefault =
+      !words.contains("server")
+      || words.contains { $0.hasPrefix("--default-volumes-to-") && !$0.hasSuffix("=false") }
+    return plans.contains { plan in
+      guard let template = plan.object.spec["template"] else { return true }
+      if let name = workload.namespace, !BackupCoverage.includes(template, name) { return false }
+      let own =
+        template["defaultVolumesToFsBackup"].given ?? template["defaultVolumesToRestic"].given
+      return template["resourcePolicy"] != nil || (own.map { $0.bool != false } ?? mayBeDefault)
+    }
   }
 
   private func findFileBackupFlag() -> Node? {

@@ -212,8 +212,8 @@ public enum LiteralCredential {
     if words.suffix(3) == ["secret", "key", "base"] { return .key }
     // The name of a .NET assembly has a hash of its public key.
     if words == ["public", "key", "token"] { return nil }
-    // `input_cost_per_token`
-    if words.dropLast().last == "per" { return nil }
+    // `input_cost_per_token` and `PROTOCOL_VERSION_TOKEN`
+    if words.dropLast().last == "per" || words.suffix(2) == ["version", "token"] { return nil }
     if ["token", "secret", "apikey", "secretkey", "clientsecret", "accesskey"].contains(last) {
       return .key
     }

@@ -241,3 +241,16 @@ extension Object {
     return found
   }
 }
+
+extension TakenCredential {
+  /// Whether its value is nothing but the URL of a TURN server, which relays traffic between peers
+  /// (RFC 8656), or an option with that URL.
+  public var isInAddressOfTURN: Bool {
+    let bytes = location.file.bytes
+    let range = (location.offset..<location.offset + max(0, location.length))
+    let value = String(decoding: bytes[range.clamped(to: bytes.indices)], as: UTF8.self)
+    let parts = value.pieces(around: "://")
+    guard parts.count == 2, !value.contains(where: \.isWhitespace) else { return false }
+    return ["turn", "turns"].contains(parts[0].pieces(atAnyOf: "=\"'").last) && parts[1].holds("@")
+  }
+}

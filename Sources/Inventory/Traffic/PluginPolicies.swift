@@ -93,15 +93,19 @@ public struct PluginPolicy: Sendable {
     } == true
   }
 
-  /// Whether it is a policy of Cilium whose ingress rules all name pods by their labels.
+  /// Whether it is a policy of Cilium whose ingress rules all name pods by labels of their own.
   fileprivate var admitsOnlyChosenPods: Bool {
-    object.group == "cilium.io"
+    let broad: [StaticString] = ["namespace", "reserved:", "policy.cluster"]
+    return object.group == "cilium.io"
+      && parts.allSatisfy { $0.spec["ingress"]?.isUnknown != true }
       && parts.flatMap { $0.spec["ingress"].items }.allSatisfy { rule in
         let peers = rule["fromEndpoints"].items
-        return rule.entries.allSatisfy { ["fromEndpoints", "toPorts"].contains($0.key) }
+        return rule.isMapping
+          && rule.entries.allSatisfy { ["fromEndpoints", "toPorts"].contains($0.key) }
           && (rule.entries.isEmpty || !peers.isEmpty)
           && peers.allSatisfy { peer in
-            LabelSelector(peer)?.keys.contains { !$0.holds("namespace") } == true
+            LabelSelector(peer)?.requiredLabels.contains { !broad.contains(where: $0.key.holds) }
+              == true
           }
       }
   }

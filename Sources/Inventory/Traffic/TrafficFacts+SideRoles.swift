@@ -146,15 +146,7 @@ extension TrafficFacts {
       return nil
     }
     let called = calls(of: proxy).filter { !$0.services.isEmpty }
-    let running = proxy.template.running
-    var upstreams: [String] = running.flatMap(\.settings).filter { $0.name == "upstream" }.map {
-      String($0.value)
-    }
-    for variable in running.flatMap(\.environment)
-    where variable["name"]?.text?.holds("UPSTREAM") == true {
-      upstreams.append(variable["value"]?.text ?? "unknown")
-    }
-    if upstreams.joined(separator: ",").pieces(",").count > called.count { return nil }
+    if proxy.upstreams.count > called.count { return nil }
     let behind = called.flatMap(\.services).flatMap(cluster.workloads(of:)).filter { !$0.keepsData }
     let areTools = behind.allSatisfy { $0.isConsoleOrTooling }
     return !behind.isEmpty && areTools && hasApplication ? .tooling : nil

@@ -68,7 +68,7 @@ extension Backup {
         - {name: db, barmanObjectStore: {destinationPath: "s3://backups"}}
       """,
     judging: \.postgresClusters
-  ) { database, _ in
+  ) { database, cluster in
     // cloudnative-pg.io, "Recovery", "Restoring into a cluster with a backup section".
     let spec = database.spec
     let skip = database.annotations.node["cnpg.io/skipEmptyWalArchiveCheck"]
@@ -92,6 +92,7 @@ extension Backup {
       at: source.location,
       related: written.map { [Related("where it archives", at: $0.location)] } ?? []
     ).relying(on: [written["serverName"], read["serverName"], skip])
+      .mitigated(by: cluster.isForDevelopment(database) ? "it is not in production" : nil)
   }
 
   /// The store and the folder in it; `server` is the folder where none is named.

@@ -57,7 +57,7 @@ extension Images {
         policy: {semver: {range: 1.x}}
       """,
     judging: imagePolicies
-  ) { policy, _ in
+  ) { policy, cluster in
     // fluxcd.io/flux/guides/sortable-image-tags
     let filter = policy.spec["filterTags"]
     guard policy.spec["policy"]["semver"] == nil, let pattern = filter["pattern"],
@@ -70,7 +70,8 @@ extension Images {
       ["[a-f0-9]", "[0-9a-f]", "[a-fa-f0-9]", "[0-9a-fa-f]"].contains(where: variable.hasPrefix)
     else { return .passes }
     return .fails(
-      "sorts tags by their commit hash, so it does not pick the newest image", at: pattern.location)
+      "sorts tags by their commit hash, so it does not pick the newest image", at: pattern.location
+    ).mitigated(by: cluster.isForDevelopment(policy) ? "it is not for production" : nil)
   }
 
   private static func imagePolicies(_ cluster: Cluster) -> [Object] {
