@@ -56,9 +56,11 @@ extension Draft {
 
   /// Leaves out files such as `cluster-dev.yaml` and `group_vars/staging.yml`, unless all are such.
   static func nearestToProduction(_ configurations: [Object]) -> [Object] {
-    let near = configurations.filter { object in
-      EnvironmentRank(object.file.path.pieces("/").suffix(2).joined(separator: "/")) <= .unknown
-    }
+    let near = configurations.filter(mayBeForProduction)
     return near.isEmpty ? configurations : near
+  }
+
+  static func mayBeForProduction(_ object: Object) -> Bool {
+    EnvironmentRank(object.file.path.pieces("/").suffix(2).joined(separator: "/")) <= .unknown
   }
 }

@@ -28,6 +28,7 @@ final class InstallerRecogniser {
     {
       recogniser.found[.kind] = nil
     }
+    if recogniser.found.isEmpty { recogniser.readEksctl() }
     return recogniser.found.values.sorted { $0.installer < $1.installer }
   }
 
@@ -57,6 +58,19 @@ final class InstallerRecogniser {
         add(installer, "certificatesDir \(path)", folder.location)
       }
     }
+  }
+
+  /// Beside the files of another installer, a file of eksctl is for a second cluster.
+  private func readEksctl() {
+    let others = [
+      InstallerDocuments.rke, InstallerDocuments.omni, InstallerDocuments.hetznerK3s,
+      InstallerDocuments.k3sAnsible, InstallerDocuments.talosPatch,
+    ]
+    guard let plan = EKS.plans(among: draft.configurations).first, draft.hosts.isEmpty,
+      !draft.configurations.contains(where: { others.contains($0.kind) }),
+      !draft.objects.contains(where: { $0.plannedVersion != nil || $0.kind == "Node" })
+    else { return }
+    add(.eks, "\(plan.kind) of \(plan.apiVersion)", plan.location)
   }
 
   private func readObjects() {

@@ -181,6 +181,7 @@ extension Cluster {
       // k0sctl takes the configuration of k0s from a second document too.
       let own = (objects + configurations).first {
         $0.kind == "ClusterConfig" && $0.file.path.folder == plan.location.path.folder
+          && $0.spec["storage"] != nil
       }
       if let own {
         plan.datastore = ListedControlPlane.datastore(ofK0s: own.spec, hosts: plan.hosts.count)

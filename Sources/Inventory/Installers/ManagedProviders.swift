@@ -1,10 +1,29 @@
+public import Kubernetes
+import YAML
+
 /// Amazon EKS, with the nodes of eksctl.
 enum EKS: InstallerFacts {
   static let name = "Amazon EKS"
   static let isManaged = true
   static let marks = InstallerMarks(
-    nodeKeys: ["eks.amazonaws.com/", "alpha.eksctl.io/"], nodeInfo: ["-eks-"],
+    nodeKeys: ["eks.amazonaws.com/", "alpha.eksctl.io/"],
+    nodeInfo: ["-eks-"],
     servers: [".eks.amazonaws.com"])
+}
+
+extension EKS {
+  /// The configurations of eksctl whose paths name no environment other than production.
+  static func plans(among configurations: [Object]) -> [Object] {
+    configurations.filter { $0.group == "eksctl.io" && Draft.mayBeForProduction($0) }
+  }
+}
+
+extension Cluster {
+  /// The configurations of eksctl for production, if their cluster may have a public endpoint.
+  public var eksctlClusters: [Object] {
+    EKS.plans(among: configurations("ClusterConfig"))
+      .filter { $0.node["privateCluster"]["enabled"]?.bool != true }
+  }
 }
 
 enum GKE: InstallerFacts {

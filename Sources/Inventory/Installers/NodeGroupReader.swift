@@ -36,7 +36,7 @@ enum NodeGroupReader {
   /// pkg/component/controller/workerconfig). Only the file of k0sctl shows the flags of the hosts.
   private static func ofK0s(_ object: Object) -> [DescribedComponent] {
     let hosts = object.spec["hosts"].items
-    var words: Set<String> = ["default"]
+    var words = Set(["default"] + hosts.compactMap { $0["profile"]?.text })
     var overridden: Set<String> = []
     for flag in hosts.flatMap({ $0["installFlags"].items }) {
       for word in (flag.text ?? "").pieces(where: { " ='\"".contains($0) }) {

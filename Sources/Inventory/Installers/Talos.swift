@@ -19,7 +19,8 @@ enum Talos: InstallerFacts {
     options(
       of: program,
       isSplit: isSplit(configurations),
-      isMade: configurations.contains { $0.kind == InstallerDocuments.talhelper })
+      isMade: configurations.contains { $0.kind == InstallerDocuments.talhelper },
+      isOfOmni: configurations.contains { $0.kind == InstallerDocuments.omni })
   }
 
   static func isSplit(_ configurations: [Object]) -> Bool {
@@ -77,9 +78,9 @@ enum Talos: InstallerFacts {
   /// (pkg/machinery/config/types/k8s).
   ///
   /// talhelper makes the machine configurations anew from its own file, so a change of the nodes alone
-  /// would be lost.
+  /// would be lost. Omni refuses such changes.
   static func options(
-    of program: Program, isSplit: Bool, isMade: Bool = false
+    of program: Program, isSplit: Bool, isMade: Bool = false, isOfOmni: Bool = false
   ) -> OptionMapping? {
     func mapping(
       _ list: String, _ document: String, keys: KeyValuePairs<String, OptionMapping.Key> = [:]
@@ -96,7 +97,9 @@ enum Talos: InstallerFacts {
           refused: refused),
         step: isMade
           ? "run talhelper genconfig and talosctl apply-config" + pace
-          : "run talosctl patch machineconfig --patch @FILE" + pace)
+          : isOfOmni
+            ? "run omnictl cluster template sync -f FILE"
+            : "run talosctl patch machineconfig --patch @FILE" + pace)
     }
     let network = isSplit ? "KubeNetworkConfig" : "cluster.network"
     let services = OptionMapping.Key.list("\(network).serviceSubnets")

@@ -42,7 +42,10 @@ extension ClusterReader {
     let configured = draft.configurations.compactMap { object in
       object.node["kubernetesVersion"]?.text.flatMap { Version($0) }
     }
-    return configured.min() ?? draft.objects.compactMap { $0.plannedVersion?.version }.min()
+    // Each file of k0sctl is for one cluster, whereas several Plans upgrade the same one.
+    var plans = draft.objects.filter { $0.plannedVersion != nil }
+    if plans.allSatisfy({ $0.kind != "Plan" }) { plans = Draft.nearestToProduction(plans) }
+    return configured.min() ?? plans.compactMap { $0.plannedVersion?.version }.min()
       ?? draft.objects.compactMap { OpenShift.kubernetes(in: $0)?.version }.min()
   }
 

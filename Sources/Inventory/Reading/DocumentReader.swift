@@ -157,6 +157,12 @@ struct DocumentReader {
       draft.inventories.append((inventory, object.node.location))
     case InstallerDocuments.talos:
       TalosReader.readCertificates(object, host: host, into: &draft)
+    case InstallerDocuments.omni where Draft.mayBeForProduction(object):
+      for patch in object.node["patches"].items {
+        guard let node = patch["inline"], InstallerDocuments.isTalosPatch(node) else { continue }
+        draft.configurations.append(
+          Object(node, apiVersion: "", kind: InstallerDocuments.talosPatch, in: file))
+      }
     case InstallerDocuments.nodeup:
       KopsReader.readCertificates(object, host: host, into: &draft)
     default: break

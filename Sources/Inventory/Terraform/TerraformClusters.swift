@@ -51,10 +51,17 @@ private struct TerraformClusters {
     var all: [TerraformVersion] = []
     var (count, autopilots) = (0, 0)
     for (use, own) in zip(uses, blocks) {
+      // `module "eks_dev"` counts only if its module creates no other cluster.
+      let hasMain = own.contains { $0.isCluster && !$0.callsOtherEKS && !$0.namesOtherEnvironment }
       for block in own {
         if block.admitsNodes { admitsNodes = true }
         guard block.isCluster, !hasPlainCluster || !block.callsOtherEKS else {
           if block.mayBeCluster { knowsAllVersions = false }
+          continue
+        }
+        if hasMain, block.namesOtherEnvironment, use.rank != .production,
+          project.rank(of: block.place.file.path) != .production
+        {
           continue
         }
         count += 1
@@ -153,6 +160,13 @@ extension Block {
     return isModule || callsEKS || callsAKS || attributeForVersion != nil
   }
 
+  /// Whether its label has a word that can only mean an environment other than production.
+  fileprivate var namesOtherEnvironment: Bool {
+    let label: String = labels.last ?? ""
+    return EnvironmentRank(label) > .unknown
+      && label.pieces(atAnyOf: "-_").contains(where: EnvironmentRank.isOnlyEnvironment)
+  }
+
   /// Whether it may create a cluster although its type or module is not known for that.
   fileprivate var mayBeCluster: Bool {
     callsOtherEKS
@@ -167,7 +181,9 @@ extension Block {
       return self["type"]?.text.hasPrefix("EC2") == true
     }
     guard source.hasSuffix("/eks/aws//modules/karpenter") else {
-      return callsEKS && self["authentication_mode"]?.text == "API"
+      return callsEKS
+        && (self["authentication_mode"]?.text == "API"
+          || self["access_entries"]?.descendants.contains { $0.text.hasPrefix("EC2") } == true)
     }
     let major = Int((self["version"]?.text ?? "20").drop { !$0.isNumber }.prefix(while: \.isNumber))
     return major ?? 0 >= 20 && self["create_access_entry"]?.truth != false

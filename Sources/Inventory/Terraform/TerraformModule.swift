@@ -76,8 +76,15 @@ extension Block {
   /// `helm_release` for `resource "helm_release" "db"`; empty for other blocks.
   var resourceType: String { labels.count == 3 && labels[0] == "resource" ? labels[1] : "" }
 
-  /// The address of the module that the block calls; empty for other blocks.
-  var source: String { labels.first == "module" ? self["source"]?.text ?? "" : "" }
+  /// The address of the module that the block calls; empty for other blocks. The repository of the
+  /// module for EKS gets its address in the registry.
+  var source: String {
+    let written = labels.first == "module" ? self["source"]?.text ?? "" : ""
+    guard written.holds("terraform-aws-modules/terraform-aws-eks") else { return written }
+    let rest = String(written.prefix { $0 != "?" }).replacing(".git", with: "")
+      .pieces(around: "/terraform-aws-eks").dropFirst().joined()
+    return rest.isEmpty || rest.hasPrefix("//") ? "terraform-aws-modules/eks/aws" + rest : written
+  }
 
   /// Whether Terraform leaves an attribute as it is once the resource exists.
   func ignoresChanges(to name: String) -> Bool {

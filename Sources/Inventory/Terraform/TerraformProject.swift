@@ -94,9 +94,30 @@ final class TerraformProject {
       guard isJSON || file.path.hasSuffix(".tfvars") else { continue }
       let above = TreePath.folders(above: TerraformFiles.normal(file.path))
       let module = above.first { modules[$0] != nil }.flatMap { modules[$0] }
-      if isJSON { module?.hasUnreadValues = true } else { module?.assignments.append(.read(file)) }
+      if isJSON {
+        module?.hasUnreadValues = true
+      } else {
+        let values = Block.read(file)
+        (module ?? onlyRoot(declaring: values, among: sorted))?.assignments.append(values)
+      }
     }
     return sorted
+  }
+
+  /// The module for a file outside of all modules, which `-var-file=../envs/prod.tfvars` names.
+  private func onlyRoot(declaring values: Block, among all: [TerraformModule]) -> TerraformModule? {
+    let names = (values.attributes.entries ?? []).map { "variable." + $0.key.text }
+    let folder = TerraformModule.folder(of: values.place.file)
+    let homes = ["env", "envs", "environments", "vars", "tfvars"]
+    guard !names.isEmpty, !hasTerragrunt, homes.contains(TreePath.lastPart(folder)),
+      files.budget.spend(all.count)
+    else { return nil }
+    let roots = all.filter { module in
+      !module.isCalled && !isLibrary(module)
+        && TreePath.parent(module.folder) == TreePath.parent(folder)
+        && names.allSatisfy { module[$0] != nil }
+    }
+    return roots.count == 1 ? roots.first : nil
   }
 
   private func called(by block: Block, in module: TerraformModule) -> TerraformModule? {

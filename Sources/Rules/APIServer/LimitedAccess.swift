@@ -44,6 +44,39 @@ extension APIServer {
       """,
     further: """
       # fails
+      apiVersion: eksctl.io/v1alpha5
+      kind: ClusterConfig
+      metadata: {name: shop}
+      vpc: {clusterEndpoints: {publicAccess: ↓true}}
+      # fails
+      apiVersion: eksctl.io/v1alpha5
+      kind: ClusterConfig
+      metadata: {name: shop}
+      vpc: {publicAccessCIDRs: [↓0.0.0.0/0]}
+      # passes
+      apiVersion: eksctl.io/v1alpha5
+      kind: ClusterConfig
+      metadata: {name: shop}
+      vpc: {clusterEndpoints: {publicAccess: true}, publicAccessCIDRs: [203.0.113.0/24]}
+      # not assessed: the file may only add node groups
+      apiVersion: eksctl.io/v1alpha5
+      kind: ClusterConfig
+      metadata: {name: shop}
+      # fails: the module comes from its repository
+      -- eks.tf --
+      module "eks" {
+        source                         = "git::https://github.com/terraform-aws-modules/terraform-aws-eks.git?ref=v20.37.0"
+        cluster_endpoint_public_access = ↓true
+      }
+      # passes: only the cluster for development is open
+      -- eks.tf --
+      resource "aws_eks_cluster" "shop" {
+        vpc_config { public_access_cidrs = ["203.0.113.0/24"] }
+      }
+      resource "aws_eks_cluster" "shop_dev" {
+        vpc_config { public_access_cidrs = ["0.0.0.0/0"] }
+      }
+      # fails
       -- eks.tf --
       module "eks" {
         source                         = "terraform-aws-modules/eks/aws"
@@ -112,6 +145,7 @@ extension APIServer {
     case .kops(let object): access(ofKops: object.spec, in: cluster)
     case .ingress(let ingress): access(through: ingress, in: cluster)
     case .eks(let endpoint): access(to: endpoint, in: cluster)
+    case .eksctl(let object): access(ofEksctl: object.node["vpc"])
     }
   }
 
@@ -120,6 +154,7 @@ extension APIServer {
       case kops(Object)
       case ingress(Object)
       case eks(TerraformEndpoint)
+      case eksctl(Object)
     }
     let source: Source
     let title: String
@@ -135,6 +170,7 @@ extension APIServer {
     let ingresses = cluster.traffic.ingresses.filter { backendForAPI(of: $0) != nil }
     return cluster.kopsClusters.map { entrance($0, .kops($0)) }
       + ingresses.map { entrance($0, .ingress($0)) }
+      + cluster.eksctlClusters.map { entrance($0, .eksctl($0)) }
       + cluster.inputs.terraformEndpoints.map {
         Entrance(source: .eks($0), title: $0.name, location: $0.location)
       }
@@ -164,6 +200,28 @@ extension APIServer {
         connection. Then set \(endpoint.attribute) to the networks of your users and pipelines, \
         including the one that runs Terraform. If those have no fixed addresses, waive the finding.
         """))
+  }
+
+  /// docs.aws.amazon.com/eks/latest/eksctl/vpc-cluster-access.html
+  private static func access(ofEksctl vpc: Node?) -> Verdict {
+    let isPublic: Node? = vpc["clusterEndpoints"]["publicAccess"].given
+    if isPublic?.bool == false { return .passes }
+    let ranges = vpc["publicAccessCIDRs"].items
+    let open = ranges.isEmpty ? isPublic : ranges.first { $0.text?.hasSuffix("/0") == true }
+    if open?.isUnknown ?? ranges.contains(where: \.isUnknown) {
+      return .notAssessed(missing: .finalValues)
+    }
+    guard let open else {
+      // A file may only add node groups to a cluster, and say nothing of its endpoint.
+      return ranges.isEmpty ? .notAssessed(missing: .other("vpc.publicAccessCIDRs")) : .passes
+    }
+    return .fails(
+      "exposes the API server to the internet", at: open.location,
+      fix: """
+        First set vpc.clusterEndpoints.privateAccess: true, or the nodes lose their connection. Then \
+        set vpc.publicAccessCIDRs to the networks of your users and pipelines. Apply each step with \
+        eksctl utils update-cluster-vpc-config -f FILE --approve.
+        """)
   }
 
   private static func access(through ingress: Object, in cluster: Cluster) -> Verdict {

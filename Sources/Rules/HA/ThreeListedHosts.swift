@@ -159,9 +159,9 @@ extension HA {
     switch tool {
     case .k0sctl:
       """
-      Run k0sctl backup. Add controllers until there are three, set k0s's spec.api.externalAddress \
-      to a TCP load balancer for ports 6443, 8132 and 9443, and run k0sctl apply. With the single \
-      role or with SQLite, create a new cluster instead.
+      Run k0sctl backup. Add controllers until there are three. Unless nodeLocalLoadBalancing is \
+      enabled, set k0s's spec.api.externalAddress to a TCP load balancer for ports 6443, 8132 and \
+      9443. Then run k0sctl apply. With the single role or with SQLite, create a new cluster instead.
       """
     case .rke:
       """

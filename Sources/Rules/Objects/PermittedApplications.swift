@@ -127,7 +127,9 @@ extension Objects {
         "deploys to \(part) \(node.text ?? ""), which AppProject \(name) does not permit",
         at: node.location,
         related: [Related("the permitted destinations", at: project.place(of: "destinations"))],
-        fix: part == "namespace" ? fixForNamespace(besides: destinations) : nil
+        fix: part == "namespace"
+          ? fixForDenial(of: node, for: member, in: destinations)
+            ?? fixForNamespace(besides: destinations) : nil
       ).relying(on: destinations)
         .mitigated(
           by: showsAll || part == "namespace" ? nil : "a Secret may add the cluster to the project")
@@ -180,13 +182,25 @@ extension Objects {
         "deploys \(object.kind) \(object.name) to namespace \(name), which AppProject \(project.object.name) does not permit",
         at: node.location,
         related: [Related("the permitted destinations", at: project.place(of: "destinations"))],
-        fix: """
+        fix: fixForDenial(of: node, for: member, in: project.destinations) ?? """
           A namespace in a manifest or kustomization overrides the Application's destination. If it is \
           a mistake, change it for this Application only. Otherwise, add it to the AppProject.
           """
       ).relying(on: project.destinations)
     }
     return nil
+  }
+
+  /// An entry that denies a namespace wins over all that permit it.
+  private static func fixForDenial(
+    of namespace: Node, for member: ProjectMember, in entries: [Node]
+  ) -> Fix? {
+    let server = member.application.spec["destination"]["server"]?.text
+    let entry = entries.first { denies($0, namespace.text ?? "", at: server) }
+    guard let denial = entry["namespace"]?.text else { return nil }
+    return Fix(
+      "The entry \(denial) overrides every entry that permits the namespace. Use another namespace or another AppProject. Removing the entry can open the namespace to all Applications of the project."
+    )
   }
 
   private static func fixForNamespace(besides destinations: [Node]) -> Fix? {
@@ -219,19 +233,17 @@ extension Objects {
       if ofCluster.isEmpty { return ("cluster", cluster) }
     }
     guard let node = namespace.given, let namespace = node.text else { return nil }
-    var isPermitted = false
-    for entry in ofCluster {
-      let pattern: String = entry["namespace"]?.text ?? ""
-      let servers: String = entry["server"]?.text ?? ""
-      let url: String = server?.text ?? ""
-      if pattern.hasPrefix("!"), !servers.isEmpty, fitsPattern(servers, url),
-        fitsPattern(String(pattern.dropFirst()), namespace)
-      {
-        return ("namespace", node)
-      }
-      if mayPermit(pattern, namespace) { isPermitted = true }
-    }
+    let isPermitted =
+      ofCluster.contains { mayPermit($0["namespace"]?.text ?? "", namespace) }
+      && !ofCluster.contains { denies($0, namespace, at: server?.text) }
     return isPermitted ? nil : ("namespace", node)
+  }
+
+  private static func denies(_ entry: Node, _ namespace: String, at server: String?) -> Bool {
+    let pattern: String = entry["namespace"]?.text ?? ""
+    let servers: String = entry["server"]?.text ?? ""
+    return pattern.hasPrefix("!") && !servers.isEmpty && fitsPattern(servers, server ?? "")
+      && fitsPattern(String(pattern.dropFirst()), namespace)
   }
 
   /// A pattern with `!` permits all that it does not name; alternatives in braces are not read.

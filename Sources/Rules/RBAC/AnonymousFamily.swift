@@ -42,6 +42,14 @@ struct AnonymousLimit {
         kube_oidc_auth off: move its settings to kube_apiserver_authentication_config_jwt. Then run \
         ansible-playbook cluster.yml for one control-plane host at a time.
         """
+    // They then pass --anonymous-auth=false, and the API server refuses that beside a file with
+    // `anonymous` (siderolabs/talos#11324, k0sproject/k0s#7961).
+    case (true, _) where hasFlag && [.talos, .k0s].contains(installer):
+      return """
+        First check that no health check of a load balancer and no OIDC discovery needs anonymous \
+        requests; if one does, waive the finding. Then remove anonymous-auth from the API server's \
+        extraArgs, and apply the change one host at a time.
+        """
     case (true, _) where hasFile:
       let next = hasFlag ? "Remove --anonymous-auth, and" : "Then"
       return """

@@ -225,6 +225,9 @@ extension Cluster {
     let others: [Object] = objects.filter {
       inputs.secrets.credentials(ofInstaller: $0.node) != nil
     }
+    // The credentials of a template of Omni include those of its patches.
+    let templates = Set(configurations("OmniClusterTemplate").map(\.file.path))
+    func isInlinePatch(_ object: Object) -> Bool { templates.contains(object.file.path) }
     var found: [InstallerFile] = []
     for object in all + others {
       if let own = inputs.secrets.credentials(ofInstaller: object.node) {
@@ -232,7 +235,7 @@ extension Cluster {
           InstallerFile(
             object: object, location: object.location, secrets: own.fields,
             alternative: own.alternative))
-      } else if object.isSharedInstallerFile {
+      } else if object.isSharedInstallerFile, !isInlinePatch(object) {
         // Each document of kubeadm has tokens with a lifetime of their own.
         let last: Object? = found.last?.alternative == nil ? found.last?.object : nil
         if last?.file !== object.file || last?.group != "" || !object.group.isEmpty {

@@ -192,6 +192,10 @@ extension Versions {
     if running.declared != nil { return withTerraform }
     let tool = cluster.listedControlPlanes.first { $0.location.path == running.location.path }?.tool
     if cluster.isOpenShift { return withOpenShift }
+    if cluster.managedControlPlane == .eks {
+      return
+        "Upgrade the control plane one minor version at a time, and the nodes and add-ons after each step. Before each step, fix the findings of versions/next-apis. With eksctl, raise metadata.version and run eksctl upgrade cluster -f FILE --approve."
+    }
     if tool == .omni {
       return
         "Raise kubernetes.version by one minor version at a time, and run omnictl cluster template sync. Before each step, fix the findings of versions/next-apis, and check that your Talos release supports the next version."
