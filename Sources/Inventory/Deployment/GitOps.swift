@@ -73,6 +73,8 @@ final class GitOps {
   private var needed: [(step: String, path: NeededPath)] = []
   /// The places of the objects that have led to a folder.
   private var followed: Set<Location> = []
+  /// The paths that something other than a preview of a pull request deploys.
+  private var permanentPaths: Set<String> = []
   /// The clusters that are known only by the names of their folders.
   private(set) var clustersOfFolders: Set<String> = []
   var notes = DeploymentNotes()
@@ -107,6 +109,10 @@ final class GitOps {
     rescuer = builder.passingOverMistakes
     notes.flux = FluxIndex(found.files, isPartial: !tree.isWholeRepository)
     let objects = found.files.filter(GitOpsObject.mayStand).flatMap(GitOpsObject.read)
+    let permanent = objects.filter {
+      !$0.makesPreviews && SetAside.folder(of: $0.object.file, named: found.named) == nil
+    }
+    permanentPaths = Set(permanent.flatMap(\.paths))
     foreignPaths = ForeignPaths(objects, sources: ignores) { !folders($0, below: tops).isEmpty }
   }
 
@@ -268,6 +274,7 @@ final class GitOps {
       guard var step = steps[key], step.next.isEmpty else { continue }
       let built = VariableSources(step.files)
       for written in step.gitOpsObjects {
+        if written.makesPreviews, permanentPaths.isSuperset(of: written.paths) { continue }
         let object = variables.filled(
           generated(written), beside: built, after: step.owners, using: step.sources)
         needed += object.neededPaths.map { (key, $0) }

@@ -36,6 +36,17 @@ extension GitOpsObject {
     return !lines.isEmpty && lines.allSatisfy { $0.hasSuffix(": true") }
   }
 
+  /// Whether it is an ApplicationSet that makes Applications only for pull requests.
+  var makesPreviews: Bool {
+    let generators = object.spec["generators"].items
+    return !generators.isEmpty
+      && generators.allSatisfy { generator in
+        ([generator] + generator["matrix"]["generators"].items).contains {
+          $0["pullRequest"] != nil
+        }
+      }
+  }
+
   private var gitGenerators: [Node] {
     let generators = object.spec["generators"].items
     let inner = generators.flatMap { ($0["matrix"] ?? $0["merge"])["generators"].items }

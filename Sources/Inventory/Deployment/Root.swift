@@ -59,10 +59,11 @@ extension Root {
       }.map(\.path.folder))
     var seen: Set<ObjectIdentifier> = []
     return files.flatMap { file -> [SourceFile] in
-      guard let all = namespaces[ObjectIdentifier(file)], !all.contains(nil),
-        !(isShared(file) && foldersKeptOnce.contains(file.path.folder))
-      else { return [file] }
+      guard let all = namespaces[ObjectIdentifier(file)] else { return [file] }
       guard seen.insert(ObjectIdentifier(file)).inserted else { return [] }
+      if all.contains(nil) || isShared(file) && foldersKeptOnce.contains(file.path.folder) {
+        return [file]
+      }
       return all.compactMap(\.self).sorted().map(file.applied)
     }
   }

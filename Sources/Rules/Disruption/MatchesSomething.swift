@@ -96,7 +96,14 @@ extension Disruption {
       }
       || selector.requiredLabel("app.kubernetes.io/managed-by")?.holds("operator")
         == true
-    if !cluster.isClosed(around: budget.object) || isOfOthers && !cluster.isWhole
+    // So do charts, unless the name or the selector resembles a workload beside the budget.
+    let isOfChart =
+      budget.object.namespace.map(cluster.releases(into:))?.isEmpty == false
+      && !cluster.workloads(besides: budget.object).contains { workload in
+        budget.object.name.contains(workload.name)
+          || selector.requiredLabels.contains { workload.name.contains($0.value) }
+      }
+    if !cluster.isClosed(around: budget.object) || (isOfOthers || isOfChart) && !cluster.isWhole
       || cluster.mayLackPods(labelled: selector.requiredLabels)
       // The pods may be in a file that the kustomization beside it lacks.
       || cluster.inputs.deployment.refused.contains(where: {
