@@ -24,10 +24,12 @@ extension Audit {
     readiness != .notAudited && (context.gap == nil || score.coverage < Readiness.leastCoverage)
   }
 
-  /// The percentages of the checks that could run and that could not. The coverage is rounded down, but
-  /// findings show that some checks ran.
+  /// The coverage is rounded down, but findings show that some checks ran.
+  var isBarelyCovered: Bool { score.coverage == 0 && !findings.isEmpty }
+
+  /// The percentages of the checks that could run and that could not.
   var shares: (checked: String, unchecked: String) {
-    score.coverage == 0 && !findings.isEmpty
+    isBarelyCovered
       ? ("under 1", "over 99") : ("\(score.coverage)", "\(100 - score.coverage)")
   }
 
@@ -40,6 +42,23 @@ extension Audit {
       names.count == 1 ? "\(names[0]) does" : "\(names.shortList(1, separator: " and ")) do"
     return
       "Only production decides the exit code, and \(subject) not count as production. To gate on another cluster, use --cluster NAME."
+  }
+
+  /// The worst problem of each of the first two other clusters, where the report would otherwise name
+  /// nothing that blocks go-live.
+  func problemsOfOthers(below root: String?) -> [String] {
+    var texts: [String] = []
+    if !blockingProblems.isEmpty { return texts }
+    var named: Set<String> = []
+    for other in others where texts.count < 2 {
+      guard let problem = other.blockingProblems.first else { continue }
+      let place = problem.place(below: root).0
+      if !named.insert(place).inserted { continue }
+      texts.append(
+        "In \(other.context.environment ?? "another cluster"): \(problem.sentence(below: root)) (\(place))"
+      )
+    }
+    return texts
   }
 
   /// Why the audit fails, where no finding says so.

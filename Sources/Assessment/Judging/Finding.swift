@@ -130,7 +130,9 @@ public final class Finding: Sendable {
     if host == Host.nameless, subject.hasSuffix(nameless) {
       return String(subject.dropLast(nameless.count))
     }
-    guard let host, let short = shownHost, short != host else { return subject }
+    guard let host, let short = shownHost, short != host else {
+      return subject.withPlaceholdersAsWritten
+    }
     // Only kubelets run in several kinds of places.
     let isNeeded = subject.hasPrefix("kubelet") && short != "the nodes"
     return subject.replacing(" on \(host)", with: isNeeded ? " on \(short)" : "")

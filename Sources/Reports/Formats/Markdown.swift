@@ -41,6 +41,7 @@ extension MarkdownWriter {
     if let caveat = audit.caveat { paragraph(plain(caveat)) }
     clusters(audit)
     if let note = audit.noteOnExitCode { paragraph(plain(note)) }
+    for text in audit.problemsOfOthers(below: style.root) { paragraph(plain(text)) }
     let problems = audit.problems.filter { $0.severity >= style.minSeverity }
     let open = blocking.isEmpty ? problems.filter { $0.severity == .medium } : blocking
     let shown = style.showsAll ? problems[...] : open.prefix(20)

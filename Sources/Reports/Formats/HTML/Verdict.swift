@@ -44,7 +44,7 @@ extension HTMLWriter {
           score.map { "The score is \($0) of 100." } ?? "There is no score.",
           [.init(.passed, score ?? 0)], of: 100)
       }
-      html.element(.dt, "\(audit.shares.checked.replacing("under ", with: "<")) %")
+      html.element(.dt, audit.isBarelyCovered ? "<1 %" : "\(coverage) %")
       html.element(.dd) { html in
         html.write("of the checks could run")
         html.bar(

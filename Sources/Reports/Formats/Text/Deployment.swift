@@ -47,6 +47,7 @@ extension Paper {
       line(ink("   INCOMPLETE: too little of the cluster could be judged for a verdict", .faint))
     }
     if let note = audit.noteOnExitCode { paragraph(visible(note), indent: 3) }
+    for text in audit.problemsOfOthers(below: style.root) { paragraph(visible(text), indent: 3) }
     line()
   }
 
