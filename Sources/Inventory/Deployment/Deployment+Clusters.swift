@@ -87,6 +87,11 @@ extension Deployment {
     }
     let leading = real.isEmpty ? nearest : real
     let first = leading.first ?? 0
+    let isFirstEmpty: Bool =
+      notes.isGitOps && ranks.count > 1
+      && environments.clusters[first].roots.flatMap(\.files).allSatisfy {
+        !$0.names(kind: "Rollout") && GitOpsObject.areAll(in: $0)
+      }
     /// Not what each cluster deploys for itself, but what all get because nothing says whose it is.
     func sharedFiles(of index: Int) -> Set<String> {
       if index == first { return [] }
@@ -172,8 +177,8 @@ extension Deployment {
         || !notes.isGitOps && ranks.min() == .unknown && ranks[index] == .staging
           && !areLikely.contains(true)
         || areLikely[index]
-        // `virginia` deploys `apps/prod-us`.
-        || notes.isGitOps && ranks[index] == .unknown
+        // `virginia` deploys `apps/prod-us`. So may `dev`, while the cluster for production is empty.
+        || notes.isGitOps && (ranks[index] == .unknown || isFirstEmpty)
           && folders.contains { TreePath.lastPart($0).prefix { $0 != "-" }.isCalledProduction }
       let isTest = environments.testsProduction(index)
       return ClusterInputs(

@@ -7,18 +7,10 @@ extension Deployment {
   /// Notes why a kustomization cannot be built. A file that a pipeline may add does not hide the others
   /// that are missing.
   func noteRefusal(_ error: BuildError, of folder: String, _ excuses: Excuses) {
-    var others: [BuildError] = []
-    if error.missingFile != nil, let build = try? rescuer.build(folder) {
-      others = build.mistakes.filter {
-        $0.missingFile != nil && $0.missingFile != error.missingFile
-          && !excuses.accept($0, in: folder) && !excuses.isKeptOutside($0)
-      }
-    }
+    let others = missingFiles(besides: error, in: folder, excuses)
     // Those with the same excuse are only counted.
     let isExcused = excuses.doubt(about: error, in: folder) != nil
-    let certain =
-      others.first { isExcused && excuses.doubt(about: $0, in: folder) == nil }
-      ?? (isExcused ? conflict(behind: error, in: folder) : nil)
+    let certain = isExcused ? certainMistake(behind: error, in: folder, excuses) : nil
     let count = others.count { $0.place.path == error.place.path }
     var more = count == 0 ? "" : ", and \(counted(count, "other missing file"))"
     if error.kind == .unmatchedPatch, let build = try? rescuer.build(folder) {
@@ -49,8 +41,25 @@ extension Deployment {
     }
   }
 
-  /// That two Namespaces get one name, which a missing file hides. Only a missing patch could cause it.
-  func conflict(behind error: BuildError, in folder: String) -> BuildError? {
+  private func missingFiles(besides error: BuildError, in folder: String, _ excuses: Excuses)
+    -> [BuildError]
+  {
+    guard error.missingFile != nil, let build = try? rescuer.build(folder) else { return [] }
+    return build.mistakes.filter {
+      $0.missingFile != nil && $0.missingFile != error.missingFile
+        && !excuses.accept($0, in: folder) && !excuses.isKeptOutside($0)
+    }
+  }
+
+  /// What a missing file hides: another one that no pipeline adds, or that two Namespaces get one name.
+  func certainMistake(behind error: BuildError, in folder: String, _ excuses: Excuses)
+    -> BuildError?
+  {
+    for other in missingFiles(besides: error, in: folder, excuses)
+    where excuses.doubt(about: other, in: folder) == nil {
+      return other
+    }
+    // Only a missing patch could cause the second.
     guard error.missingFile != nil, let build = try? rescuer.build(folder), build.unfinished.isEmpty
     else { return nil }
     return build.mistakes.first { $0.kind == .joinedNamespaces }

@@ -294,7 +294,7 @@ final class Deployment {
       unbuilt.append(folder)
       if excuses.accept(error, in: folder) {
         notes.missing.append(.init(excused: error))
-        if let hidden = conflict(behind: error, in: folder) {
+        if let hidden = certainMistake(behind: error, in: folder, excuses) {
           noteRefusal(hidden, of: folder, excuses)
         }
         return nil

@@ -277,10 +277,10 @@ extension DeploymentNotes {
     out of date. Then correct the name, or move the entry to the kustomization that uses the image. If that kustomization \
     already sets the image, delete this entry, unless a script edits it or adds resources.
     """,
-    .unusedPatch: """
-    If the patch is still wanted, correct the kind, name or namespace of its target. It then applies \
-    for the first time, so check the output of kubectl kustomize before you deploy. Otherwise, delete it.
-    """,
+    .unusedPatch:
+      "If the patch is still wanted, correct the kind, name or namespace of its target. It then applies for the first time, so check the output of kubectl kustomize before you deploy. Otherwise, delete it.",
+    .patchWithoutObjects:
+      "This kustomization has no resources. To patch the objects of another one, make it a Component, and list it under components. The patch then applies for the first time, so check the output of kubectl kustomize.",
     .lostList:
       "Move the entries that are still wanted to the last list. They then apply for the first time, so check the output of kubectl kustomize.",
     .lostSecret:

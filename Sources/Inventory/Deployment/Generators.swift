@@ -123,8 +123,12 @@ enum Generators {
     }
     let patterns = generator["git"]["files"].items
     sets += parameters(ofFiles: patterns, files)
-    // Files with empty lists make no Application.
-    if !patterns.isEmpty, sets.isEmpty { return [] }
+    // Empty lists in files or patches make no Application. A pipeline may fill that of the generator.
+    let elements = generator["list"]["elements"]
+    let isPatched =
+      elements?.isSequence == true && elements?.location.path != generator.location.path
+      && generator["list"]["elementsYaml"] == nil
+    if isPatched || !patterns.isEmpty, sets.isEmpty { return [] }
     // Two git generators of a matrix tell their paths apart by a prefix.
     if let prefix = generator["git"]["pathParamPrefix"]?.string, !prefix.isEmpty {
       sets = sets.map { set in
@@ -139,6 +143,7 @@ enum Generators {
         return Array(
           all.lazy.flatMap { one in own.lazy.map { joined(one, $0) } }.prefix(most))
       }
+      if sets.isEmpty { return [] }
     }
     let merged = generator["merge"]["generators"].items.map { parameters($0, files) }
     if let first = merged.first {

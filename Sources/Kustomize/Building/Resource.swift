@@ -148,6 +148,8 @@ struct Yield: Sendable {
 
   /// Adds what a base or file yields; objects may not repeat.
   mutating func append(_ other: Yield, at place: Location) throws(BuildError) {
+    // They remain, even if its objects cannot be added.
+    mistakes += other.mistakes
     try append(other.resources, at: place)
     guard rules.merge(other.rules) else {
       throw BuildError("has configurations that contradict each other", at: place)
@@ -157,7 +159,6 @@ struct Yield: Sendable {
     gaps += other.gaps
     strayPatches += other.strayPatches
     remarks += other.remarks
-    mistakes += other.mistakes
     lacksObjects = lacksObjects || other.lacksObjects
     failedGenerators.formUnion(other.failedGenerators)
     unfinished.formUnion(other.unfinished)
@@ -212,7 +213,8 @@ public struct BuildGap: Sendable {
 /// What kustomize accepts in silence, although it is nearly always a mistake.
 public struct BuildRemark: Sendable {
   public enum Kind: Sendable {
-    case lostElement, lostPatch, unusedPatch, unusedImage, leftoverDirective, doubleSource,
+    case lostElement, lostPatch, unusedPatch, patchWithoutObjects, unusedImage, leftoverDirective,
+      doubleSource,
       unfollowedName, lostList, lostSecret
   }
   public let kind: Kind

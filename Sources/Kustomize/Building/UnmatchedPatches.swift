@@ -18,7 +18,8 @@ extension Layer {
     let scope: String = namespace.map { " in namespace \($0)" } ?? ""
     yield.remarks.append(
       BuildRemark(
-        kind: .unusedPatch, message: "has a patch whose target\(named) matches no object\(scope)",
+        kind: yield.resources.isEmpty ? .patchWithoutObjects : .unusedPatch,
+        message: "has a patch whose target\(named) matches no object\(scope)",
         place: entry["target"]?.location ?? entry.place))
   }
 
