@@ -235,6 +235,8 @@ extension Advice {
   static func comment(on judgement: Judgement, of rule: Rule) -> String? {
     // A comment beside a credential may repeat it.
     guard let place = judgement.failure?.location, !rule.traits.contains(.ignoresComments),
+      // An option that is not set has the place of its document, whose comment is about something else.
+      judgement.configured == nil || place.outermost.position.column > 1,
       // No reason makes an unknown field take effect, or the API server accept an object.
       !rule.id.hasPrefix("input/known-"), rule.urgency != .rejected,
       // That a permission is needed or harmless is often what the finding disproves.

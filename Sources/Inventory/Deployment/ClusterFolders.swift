@@ -239,7 +239,7 @@ enum ClusterFolders {
 
   private static func isInventory(_ file: SourceFile) -> Bool {
     let name = file.path.lastPiece("/")
-    return (name.hasPrefix("hosts.") || name.hasPrefix("inventory."))
+    return (name.hasPrefix("hosts.") || name.hasPrefix("inventory.")) && !name.hasSuffix(".py")
       && (file.bytes.holds("kube_control_plane") || file.bytes.holds("kube-master"))
   }
 

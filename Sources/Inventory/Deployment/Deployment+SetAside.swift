@@ -30,6 +30,10 @@ extension Deployment {
         || recurses && scriptedFiles.contains(where: path.isInside)
     }
     let stock = ClusterFolders.stockInventories(in: found)
+    // A copy of Kubespray brings examples that its playbooks do not apply.
+    let extras: [String] = found.files.filter { $0.path.lastPiece("/") == "upgrade-cluster.yml" }
+      .prefix(10)
+      .map { $0.path.dropLast("upgrade-cluster.yml".count) + "contrib/" }
     for (path, file) in files where !stock.contains(where: { file.path.hasPrefix($0) }) {
       let old = releases.parent(ofOlder: file.path).map { parent in
         let whole = file.path.hasPrefix("/") && !parent.hasPrefix("/") ? "/" + parent : parent
@@ -44,6 +48,7 @@ extension Deployment {
             ? test.file.bytes.firstRange(of: name) != nil : isFixture(file, of: test.file)
         }
         if isRead || compared.contains(folder) || SetAside.isForTests(file) { return "test" }
+        if extras.contains(where: file.path.hasPrefix) { return "contrib" }
         let home = ofKind.contains(folder) ? folder : spare.first { path.isInside($0) }
         return home.map(TreePath.lastPart)
       }
@@ -61,7 +66,8 @@ extension Deployment {
         kept.append((path, file))
         continue
       }
-      guard Manifests.mayStand(in: file) || Self.isKustomization(file) else {
+      guard Manifests.mayStand(in: file) || Self.isKustomization(file) || reason == "generated"
+      else {
         if ScriptedReleases.isWorkflow(file) { kept.append((path, file)) }
         continue
       }

@@ -90,7 +90,7 @@ enum SetAside {
 
   /// Whether a folder of this name runs after all if a script applies it.
   static func mayBeApplied(_ folder: String) -> Bool {
-    ["archive", "debug", "dependencies", "trash", "legacy"].contains(folder)
+    ["archive", "debug", "dependencies", "trash", "legacy", "contrib"].contains(folder)
   }
 
   /// By its name alone; see `Deployment.spareFolders`.
@@ -204,6 +204,12 @@ enum SetAside {
       return "sample"
     }
     if name == "example" || name == "sample" { return "sample" }
+    // `kops update cluster --target=terraform` writes its add-ons there, and replaces them each time.
+    if name.hasSuffix("_content"), name.holds("-addons-") || name.holds("_manifests-static-"),
+      parts.dropLast().last == "data"
+    {
+      return "generated"
+    }
     if name.hasPrefix("quick-start-") { return "quick-start" }
     // `sed -ie` leaves the last two.
     if ["-old.yaml", ".old.yaml", "-old.yml", ".yaml.original", ".yamle", ".yaml-e"].contains(

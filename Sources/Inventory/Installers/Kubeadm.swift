@@ -221,7 +221,7 @@ extension Kubeadm {
   ]
 
   /// 1.18 to 1.22 still had a plain port, which kubeadm closed.
-  private static func closePlainPort(_ arguments: inout InstallerArguments, _ version: Version?) {
+  static func closePlainPort(_ arguments: inout InstallerArguments, _ version: Version?) {
     guard let version, version >= Version(major: 1, minor: 18),
       version < Version(major: 1, minor: 23)
     else { return }

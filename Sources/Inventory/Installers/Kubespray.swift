@@ -212,7 +212,7 @@ enum Kubespray: InstallerFacts {
     // The template always writes the experimental flag for a corruption check, beside which etcd
     // refuses the gate (etcd, server/etcdmain/config.go, SetFeatureGatesFromExperimentalFlags).
     arguments: .init("etcd_extra_vars", .variables, refused: ["ETCD_FEATURE_GATES"]),
-    step: "\(step), one etcd host at a time")
+    step: "\(step), one etcd host at a time (if kubeadm runs etcd, upgrade-cluster.yml)")
 }
 
 // What the roles set where no variable says otherwise.

@@ -179,6 +179,7 @@ enum KubesprayReader {
       if program == .kubeAPIServer, version(variables)?.minor ?? 20 < 20 {
         arguments.set("insecure-port", variables.text("kube_apiserver_insecure_port") ?? "0")
       }
+      if program != .kubeAPIServer { Kubeadm.closePlainPort(&arguments, version(variables)) }
       arguments.give(Kubespray.options(of: program), in: variables.effective)
       return DescribedComponent(
         program: program, place: Self.place(machine, "control plane"), installer: .kubespray,

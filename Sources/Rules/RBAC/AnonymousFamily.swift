@@ -40,7 +40,7 @@ struct AnonymousLimit {
         With Kubespray 2.31 or later, set kube_apiserver_use_authentication_config_file: true and \
         kube_apiserver_authentication_config_anonymous: \(anonymous) in group_vars. This turns \
         kube_oidc_auth off: move its settings to kube_apiserver_authentication_config_jwt. Then run \
-        ansible-playbook cluster.yml for one control-plane host at a time.
+        ansible-playbook upgrade-cluster.yml with the current kube_version.
         """
     // They then pass --anonymous-auth=false, and the API server refuses that beside a file with
     // `anonymous` (siderolabs/talos#11324, k0sproject/k0s#7961).

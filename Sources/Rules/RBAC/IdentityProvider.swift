@@ -65,8 +65,17 @@ extension RBAC {
       .fails(
         "has no identity provider, but roles are bound to users",
         related: [Related("a binding to a user", at: user.location)],
-        fix: hasDocument ? issuerWithTalos : nil))
+        fix: hasDocument
+          ? issuerWithTalos : cluster.installer == .kubespray ? issuerWithKubespray : nil))
   }
+
+  /// Only Kubespray 2.31 and later can write the file.
+  private static let issuerWithKubespray: Fix = """
+    In group_vars, set kube_oidc_auth: true, kube_oidc_url, kube_oidc_client_id and \
+    kube_oidc_groups_claim. If kube_apiserver_use_authentication_config_file is true, add the issuer to \
+    kube_apiserver_authentication_config_jwt instead. Then run ansible-playbook upgrade-cluster.yml with \
+    the current kube_version, and bind roles to the identity provider's groups.
+    """
 
   private static let issuerWithTalos: Fix = """
     Add an issuer to configuration.jwt of the KubeAuthenticationConfig, and bind roles to the \

@@ -1,5 +1,6 @@
 import Inventory
 import Kubernetes
+import Text
 
 extension RBAC {
   static let noSharedObjects = Rule(
@@ -71,7 +72,10 @@ extension RBAC {
     }
     let words = rule.resources.first == "configmaps" ? "change" : "send requests to"
     let group = broad.name == "system:authenticated" ? "every user and pod" : "every pod"
+    // A proxy takes names such as `http:web:80`.
+    let parts = (rule.resourceNames.first ?? "").pieces(":", keepingEmpty: true)
     return .fails(
-      "lets \(group) \(words) \(rule.resourceNames.first ?? "")", at: broad.location)
+      "lets \(group) \(words) \((parts.count == 3 ? parts[1] : parts.first) ?? "")",
+      at: broad.location)
   }
 }

@@ -3,6 +3,7 @@ import Flags
 import Inventory
 import Kubernetes
 import Text
+import YAML
 
 extension TLS {
   static let certificatesValid = Rule(
@@ -90,6 +91,13 @@ extension TLS {
           fix: "Get a new kubeconfig, and check whether the cluster's certificates are just as old."
         ).mitigated(by: reason)
       }
+      if isOfUser(subject, in: cluster) {
+        return subject.fails(
+          "expired \(ago), on \(certificate.notAfter.date)",
+          fix:
+            "If the user still needs access, submit and approve a new CertificateSigningRequest. Otherwise, delete the file."
+        ).mitigated(by: "only that user is locked out")
+      }
       return subject.fails(
         "expired \(ago), on \(certificate.notAfter.date)", fix: renewal(subject.use)
       ).mitigated(by: subject.smallHarm ?? unverified(subject, in: cluster))
@@ -112,6 +120,16 @@ extension TLS {
       !cluster.apiServers.contains(where: { $0["kubelet-certificate-authority"].isSet })
     else { return nil }
     return "the kubelet signed it itself, and by default the API server does not verify it"
+  }
+
+  /// Whether it is a file for which the input has a request for a client certificate of that name.
+  private static func isOfUser(_ subject: DistinctCertificate, in cluster: Cluster) -> Bool {
+    guard subject.use.source == .file, subject.use.host == nil, subject.copies.isEmpty,
+      subject.certificate.subjectAlternativeNames.isEmpty,
+      let name = subject.certificate.subject.commonName, !name.hasPrefix("system:")
+    else { return false }
+    return cluster.objects("CertificateSigningRequest", named: name).first?.spec["signerName"]?.text
+      == "kubernetes.io/kube-apiserver-client"
   }
 
   /// Why the certificate may only be in the kubeconfig of a person; nil if nothing says so.

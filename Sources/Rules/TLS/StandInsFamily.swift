@@ -7,11 +7,16 @@ extension DistinctCertificate {
   /// Why no connection fails when it expires.
   var smallHarm: String? {
     if certificate.isForSealing { return "existing SealedSecrets can still be decrypted" }
-    return isStandIn ? "it is self-signed for localhost, and may only be a placeholder" : nil
+    if !isStandIn { return nil }
+    let name = isOnlyForLocalhost ? "for localhost" : "with the common name *"
+    return "it is self-signed \(name), and may only be a placeholder"
   }
 
   var isStandIn: Bool {
-    certificate.isSelfIssued && isOnlyForLocalhost && isOutsideOfCluster
+    // No client accepts `*` as the name of a host.
+    let isForNoHost =
+      certificate.subject.commonName == "*" && certificate.subjectAlternativeNames.isEmpty
+    return certificate.isSelfIssued && (isOnlyForLocalhost || isForNoHost) && isOutsideOfCluster
   }
 
   /// Whether its own name or that of its issuer says that it is for tests.
