@@ -58,6 +58,7 @@ extension Workload {
   /// - Only one compactor of Thanos may work on a stream of blocks (thanos.io, "Compactor").
   /// - A server of Minecraft (port 25565) is one world.
   /// - Velero (velero-io/velero#9062) and ExternalDNS elect no leader.
+  /// - ntfy keeps its subscribers in memory (binwiederhier/ntfy#1114).
   /// - Longhorn's driver deployer only installs the CSI driver.
   /// - Programs for the home keep their state in SQLite or in memory, and act on devices.
   public var runsOnce: Bool { knownToRunOnce.value { runsSingleton } }
@@ -75,7 +76,7 @@ extension Workload {
           "atlantis", "tide", "horologium", "ghproxy", "boskos",
           "crier", "status-reconciler", "gotosocial", "actual-server", "changedetection.io",
           "actual", "meilisearch", "pairdrop", "sablier", "velero", "external-dns", "teslamate",
-          "hedgedoc", "codimd",
+          "hedgedoc", "codimd", "ntfy",
         ].contains(container.image?.baseName)
           || container.image.map { "/\($0.repository)".holds("/fluxcd/") } ?? false
           || container.declares("25565")

@@ -60,15 +60,22 @@ extension Location {
     }
   }
 
-  /// People explain root and privileges above the securityContext that has them.
+  /// People explain root, privileges and profiles above the securityContext that has them.
   private static func aboveContext(of offset: Int, in bytes: [UInt8]) -> String? {
     let lines = bytes[max(0, offset - longest * 2)..<offset].split(separator: lineFeed)
     func depth(_ line: ArraySlice<UInt8>) -> Int { line.prefix { $0 == 0x20 }.count }
-    guard let own = lines.last, let parent = lines.last(where: { depth($0) < depth(own) }),
-      parent.dropFirst(depth(parent)).starts(with: "securityContext:".utf8),
+    guard let own = lines.last, var parent = lines.last(where: { depth($0) < depth(own) })
+    else { return nil }
+    var signs: [StaticString] = ["root", "privileg"]
+    if parent.reversed().starts(with: "Profile:".utf8.reversed()) {
+      signs = ["unconfined", "denie", "block", "crash"]
+      let inner = depth(parent)
+      parent = lines.last { depth($0) < inner } ?? parent
+    }
+    guard parent.dropFirst(depth(parent)).starts(with: "securityContext:".utf8),
       let comment = above(parent.startIndex, in: bytes)
     else { return nil }
-    return ["root", "privileg"].contains(where: comment.lowercased().holds) ? comment : nil
+    return signs.contains(where: comment.lowercased().holds) ? comment : nil
   }
 
   /// People explain the number of replicas above the object.
@@ -186,5 +193,7 @@ extension Location {
     "need", "needs", "needed", "require", "requires", "required", "otherwise", "avoid", "breaks",
     "conflict", "conflicts", "unsupported", "singleton", "intentional", "intentionally",
     "deliberately", "purpose", "so", "access", "would", "twice", "able",
+    // French, German, Spanish and Portuguese.
+    "parce", "seul", "seule", "weil", "nur", "porque", "apenas",
   ]
 }

@@ -41,6 +41,7 @@ struct KnownChart: Sendable {
     case ("velero", "kubectl"):
       release.exactVersion?.major ?? 0 >= 12 && release.values["cleanUpCRDs"].text != "true"
         && release.values["namespace"]["labels"].entries.isEmpty
+    case ("argo-cd", "redis"): release.values["redis-ha"]["enabled"].text == "true"
     // Only `helm test` runs these.
     case ("cloudnative-pg", "test"), (_, "testFramework"): true
     default: false

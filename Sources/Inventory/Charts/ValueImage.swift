@@ -24,7 +24,7 @@ struct ValueImage {
       for item in part.items where item.text == nil { pending.append((item, path)) }
       for entry in part.entries {
         if isImage(entry.key), !entry.value.isOff {
-          let image = ValueImage(entry.value, beside: part, path: path, global: global)
+          let image = ValueImage(entry.key, in: part, path: path, global: global)
           if let image {
             found.append(image)
             continue
@@ -48,18 +48,26 @@ struct ValueImage {
 
   private static func isImage(_ key: String) -> Bool { key == "image" || key.hasSuffix("Image") }
 
-  private init?(_ part: ChartValues, beside siblings: ChartValues, path: String, global: String) {
+  private init?(_ key: String, in siblings: ChartValues, path: String, global: String) {
+    let part = siblings[key]
     self.path = path
     guard let last = part.node else { return nil }
     if let text = last.string {
       // Some charts have the tag beside the name.
-      let isWhole = text.utf8.contains(UInt8(ascii: "@")) || Self.hasTag(text)
-      guard isWhole, siblings["tag"].node == nil, siblings["imageTag"].node == nil else {
+      let hasVersion = text.utf8.contains(UInt8(ascii: "@")) || Self.hasTag(text)
+      let tag = siblings["imageTag"].node ?? siblings["tag"].node
+      if hasVersion, tag == nil {
+        self.text = text
+      } else if !hasVersion, key == "image", Self.isWhole(text), let version = tag?.string,
+        Self.isVersion(version),
+        ["registry", "digest", "imageDigest"].allSatisfy({ siblings[$0].node == nil })
+      {
+        self.text = "\(text):\(version)"
+      } else {
         return nil
       }
-      self.text = text
       policy = Self.policy(siblings["imagePullPolicy"])
-      place = last.location
+      place = (tag ?? last).location
     } else {
       guard let repository = part["repository"].node?.string, !repository.isEmpty,
         !repository.hasSuffix("/"), part["name"].node == nil, part["image"].node == nil
@@ -91,6 +99,12 @@ struct ValueImage {
 
   private static func policy(_ part: ChartValues) -> Node? {
     ["Always", "IfNotPresent", "Never"].contains(part.text) ? part.node : nil
+  }
+
+  /// Charts may read other tags in their own way, and `latest` often waits to be replaced.
+  private static func isVersion(_ tag: String) -> Bool {
+    tag.holds(".") && tag.drop { $0 == "v" }.first?.isNumber == true
+      && tag.allSatisfy { $0.isLetter || $0.isNumber || "._-".contains($0) }
   }
 
   private static func hasTag(_ text: String) -> Bool {

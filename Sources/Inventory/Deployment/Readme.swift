@@ -128,8 +128,9 @@ struct Readme {
     let phrases: [StaticString] = [
       "multi-node", "multi node", "agent node", "kubeadm join", "control planes",
     ]
-    let more: Set<Substring> = ["eks", "gke", "aks", "multinode", "masters", "workers", "ha"]
-    let words = Self.words(of: text[...])
+    let more: Set<Substring> = ["eks", "gke", "aks", "multinode", "masters", "workers"]
+    // In such a list, they are processes.
+    let words = Self.words(of: text.replacing("backend, workers, ", with: "")[...])
     // Not `-days 365 -nodes` of openssl.
     let hasCount = zip(words, words.dropFirst()).contains { count, noun in
       ((2..<100).contains(Int(count) ?? 0)
@@ -137,6 +138,17 @@ struct Readme {
         && ["node", "nodes", "servers", "machines", "bare"].contains(noun)
     }
     return hasCount || !more.isDisjoint(with: words) || phrases.contains(where: text.holds)
+      || words.contains("ha") && meansHighAvailability
+  }
+
+  /// HA is also short for Home Assistant.
+  private var meansHighAvailability: Bool {
+    guard text.holds("home assistant") || text.holds("home-assistant") else { return true }
+    let signs = Self.distributions.union(["etcd", "control", "node", "nodes", "mode", "setup"])
+    return text.pieces("\n").contains {
+      let words = Self.words(of: $0)
+      return words.contains("ha") && !signs.isDisjoint(with: words)
+    }
   }
 
   /// "A single-node k3s cluster" or "on a VPS", unless the line may be about another machine or time.
@@ -148,6 +160,13 @@ struct Readme {
       "proxy", "tunnel",
     ]
     guard doubts.isDisjoint(with: words) else { return false }
+    // "A single EC2 server runs k3s", unless others join it.
+    if let verb = words.firstIndex(of: "runs"), (3...5).contains(verb),
+      words.starts(with: ["a", "single"]), words.dropFirst(verb + 1).first == "k3s",
+      !["agent", "nodes", "control", "master"].contains(where: line.holds)
+    {
+      return true
+    }
     return zip(words, words.indices.dropFirst()).contains { word, next in
       words[next] == "vps" && ["a", "one", "single"].contains(word)
         || words[next] == "node" && ["one", "single"].contains(word)

@@ -200,9 +200,10 @@ extension TrafficFacts {
     return !starts.isEmpty && starts.allSatisfy(isPrivate(address:))
   }
 
-  /// RFC 1918, RFC 6598 and RFC 4193.
+  /// RFC 1918, RFC 6598 and RFC 4193, and the ranges for benchmarks (RFC 2544, RFC 5180).
   static let privateNetworks = [
-    "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7",
+    "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7", "198.18.0.0/15",
+    "2001:2::/48",
   ].compactMap { CIDR($0) }
 
   /// Whether the text is an IP address that the internet does not route.

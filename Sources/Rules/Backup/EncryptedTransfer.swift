@@ -50,15 +50,13 @@ extension Backup {
     let skips =
       config["insecureSkipTLSVerify"]
       ?? place.object.spec["locationSpec"]["objectStore"]["skipSSLVerify"]
-    if let skips, skips.text == "true" {
-      return .fails("does not verify the storage certificate", at: skips.location)
+    if let address = place.address, address.text?.hasPrefix("http://") == true {
+      return .fails(
+        "sends backups without TLS", at: address.location,
+        fix: place.object.group.hasSuffix("cnpg.io") ? fixForArchives : nil)
     }
-    guard let address = place.address, address.text?.hasPrefix("http://") == true else {
-      return .passes
-    }
-    return .fails(
-      "sends backups without TLS", at: address.location,
-      fix: place.object.group.hasSuffix("cnpg.io") ? fixForArchives : nil)
+    guard let skips, skips.text == "true" else { return .passes }
+    return .fails("does not verify the storage certificate", at: skips.location)
   }
 
   private static let fixForArchives: Fix = """

@@ -15,8 +15,8 @@ extension Backup {
       incomplete.
       """,
     fix: """
-      Delete old snapshots at the end of the job, for example with find /snapshots -name '*.db' \
-      -mtime +14 -delete.
+      Delete old snapshots at the end of the job, for example with find DIRECTORY -name '*.db' \
+      -mtime +14 -delete, where DIRECTORY is the one that the job writes to.
       """,
     examples: """
       # passes

@@ -136,6 +136,13 @@ extension Images {
         at: use.container.imageLocation, fix: "Remove the spaces or the line break.")
     }
     guard let flaw = flaw(of: image) else {
+      if let gap = text.pieces("/").dropLast().first(where: asksForName) {
+        return .fails(
+          "has the placeholder \(gap) in its image", at: use.container.imageLocation,
+          fix:
+            "Replace it with the name of your registry or account. If a pipeline does that, audit its output instead."
+        ).mitigated(by: "a pipeline may replace it")
+      }
       guard let meant = intendedRegistry(image.registry) else { return .passes }
       return .fails(
         "uses the registry \(image.registry); did you mean \(meant)?",
@@ -148,6 +155,18 @@ extension Images {
     return .fails(
       "uses \(text), which has an invalid \(flaw)", at: use.container.imageLocation,
       fix: isOfList && flaw.hasPrefix("name") ? fixForKustomizations : nil)
+  }
+
+  /// `your-registry.com`, `yourusername` and `your-gcp-project-id`, but not `your-spotify`.
+  private static func asksForName(_ part: Substring) -> Bool {
+    let nouns: [Substring] = [
+      "org", "organization", "registry", "username", "user", "account", "project", "repo",
+      "company", "dockerhub", "domain",
+    ]
+    let words = part.prefix { $0 != "." }.pieces(atAnyOf: "-_")
+    return words.first == "your"
+      ? words.contains(where: nouns.contains)
+      : part.hasPrefix("your") && nouns.contains(words[0].dropFirst(4))
   }
 
   /// Real registries can be one letter apart, as gcr.io and ghcr.io are. So only swapped or

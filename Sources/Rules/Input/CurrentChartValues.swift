@@ -119,7 +119,9 @@ extension Input {
       return (key, node)
     }
     guard let first = ignored.first else { return .passes }
-    guard release.showsAllValues else { return .notAssessed(missing: .finalValues) }
+    guard release.showsAllValues(beginningWith: [old, new]) else {
+      return .notAssessed(missing: .finalValues)
+    }
     return .fails(
       "sets \(old).\(first.key), which the chart ignores since version \(version)",
       at: first.node.location,
@@ -139,7 +141,10 @@ extension Input {
       guard let node = loki[path: path].node.given else { continue }
       // These choose another release of Loki, or another configuration.
       let others = ["image.tag", "config", "existingSecretForConfig", "configObjectName"]
-      guard release.showsAllValues, others.allSatisfy({ loki[path: $0].node == nil }),
+      let deciding =
+        others + [path] + (path.hasPrefix("structuredConfig") ? [] : ["structuredConfig"])
+      guard release.showsAllValues(beginningWith: deciding.map { "loki." + $0 }),
+        others.allSatisfy({ loki[path: $0].node == nil }),
         path.hasPrefix("structuredConfig") || loki["structuredConfig"].entries.isEmpty
       else { return .notAssessed(missing: .other("the rendered chart")) }
       return .fails(

@@ -70,11 +70,15 @@ extension Input {
       return cluster.inputs.lostSeparators.isEmpty ? .passes : .reportedElsewhere
     }
     return .fails(
-      "has a duplicate key: \(twin.key)", related: [Related("first occurrence", at: twin.first)]
+      "has a duplicate key: \(twin.key)", related: [Related("first occurrence", at: twin.first)],
+      fix: twin.key == syncOptions
+        ? "Join the options with commas, in one annotation, if you want both."
+        : nil
     ).listing(["key " + twin.key.unlessSecret.replacing("***", with: "?")]).mitigated(
       by: twin.losesNothing ? "no setting is lost" : nil
     ).mitigated(by: losesOnlyNotes(twin) ? "an unnamed containerPort has no effect" : nil)
       .mitigated(by: losesOnlyDefault(twin) ? "sync wave 0 is the default" : nil)
+      .mitigated(by: losesOnlyWayToApply(twin) ? "only ServerSideApply=true is lost" : nil)
       .mitigated(by: isLabelOfWorkload(twin, in: cluster) ? "no pod gets this label" : nil)
       .mitigated(by: stoppedBuild(at: twin.second, in: cluster))
   }
@@ -92,6 +96,14 @@ extension Input {
   private static func losesOnlyDefault(_ twin: Stream.DuplicateKey) -> Bool {
     twin.firstValue.entries.count == 1
       && twin.firstValue["argocd.argoproj.io/sync-wave"]?.text == "0"
+  }
+
+  private static let syncOptions = "argocd.argoproj.io/sync-options"
+
+  /// Other options, such as `Prune=false`, protect the object. Many CRDs are too large for any other apply.
+  private static func losesOnlyWayToApply(_ twin: Stream.DuplicateKey) -> Bool {
+    twin.key == syncOptions && twin.firstValue.text == "ServerSideApply=true"
+      && !twin.first.file.bytes.holds("CustomResourceDefinition")
   }
 
   private static func losesOnlyNotes(_ twin: Stream.DuplicateKey) -> Bool {

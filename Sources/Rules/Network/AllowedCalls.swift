@@ -71,14 +71,15 @@ extension Network {
     let ports = service.ports.filter { call.port == nil || $0["port"]?.int == call.port }
     let servers = cluster.workloads(of: service)
     guard let port = ports.first, let server = servers.first else { return .notApplicable }
-    for direction in [NetworkReach.Direction.egress, .ingress] {
-      let isOpen = servers.contains { server in
+    let closed = [NetworkReach.Direction.egress, .ingress].filter { direction in
+      !servers.contains { server in
         ports.contains {
           cluster.traffic.policies(blocking: direction, from: call.client, to: server, at: $0)
             .isEmpty
         }
       }
-      if isOpen { continue }
+    }
+    if let direction = closed.first {
       let reach = cluster.traffic.networkReach(of: direction == .egress ? call.client : server)
       let openings = reach.openings(direction)
       if openings.contains(where: \.isForMesh) { return .notApplicable }
@@ -102,7 +103,11 @@ extension Network {
       return blocked(
         "connects to \(call.host), but no NetworkPolicy allows \(rule) port \(target) of \(server.name)",
         direction, of: direction == .egress ? call.client : server, in: cluster,
-        fix: direction == .egress ? fixForClients : nil
+        fix: direction == .egress
+          ? fixForClients.adding(
+            closed.count > 1
+              ? "The pods of \(server.name) also need an ingress rule for this connection." : nil)
+          : nil
       ).mitigated(by: [4317, 4318].contains(call.port) ? "only OpenTelemetry data is lost" : nil)
     }
     let isUnsure =

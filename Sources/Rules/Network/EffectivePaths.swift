@@ -11,7 +11,8 @@ extension Network {
     severity: .medium, urgency: .broken,
     why: """
       With pathType Prefix or Exact, an asterisk is an ordinary character. In a rewrite, a capture \
-      group that is missing from the path is empty, so all requests go to the same address.
+      group that is missing from the path is empty, so all requests go to the same address. The \
+      same happens with rewrite-target: /.
       """,
     fix: """
       For a prefix, remove the asterisk. For a rewrite, capture the rest of the path, as in \
@@ -43,7 +44,7 @@ extension Network {
       # fails, mitigated
       -- Ingress --
       metadata.annotations: {nginx.ingress.kubernetes.io/rewrite-target: /}
-      spec.rules: [{http: {paths: [{path: ↓/api, pathType: Prefix}]}}]
+      spec.rules: [{http: {paths: [{path: ↓/hook, pathType: Prefix}]}}]
       """,
     judging: \.traffic.ingresses
   ) { ingress, cluster in
@@ -92,7 +93,8 @@ extension Network {
           only the rest, move the path to its own Ingress, as /app(/|$)(.*) with pathType: \
           ImplementationSpecific and rewrite-target: /$2.
           """
-      ).mitigated(by: "the application may have only this path")
+      ).mitigated(
+        by: constant.text?.pieces("/") == ["api"] ? nil : "the application may have only this path")
     }
     guard let type = onlyHomePage(of: ingress, in: cluster) else { return .passes }
     return .fails(

@@ -101,6 +101,7 @@ extension Network {
       (route.spec["entryPoints"].items + gateways.compactMap { $0.spec["gatewayClassName"] })
       .compactMap(\.text) + [route.ingressClass]
     return route.isForStaff || cluster.traffic.hasOnlyPrivatePools
+      || hasOnlyClusterAddresses(route, in: cluster)
       || parents.contains { $0["kind"]?.text == "Service" } || names.contains(where: soundsPrivate)
       || gateways.contains { gateway in
         [gateway.metadata, gateway.spec["infrastructure"]].contains {
@@ -108,6 +109,30 @@ extension Network {
         }
           || gateway.spec["addresses"].items.contains { soundsPrivate($0["value"]?.text ?? "") }
       }
+  }
+
+  /// Whether each entry point is a port of Traefik that only a Service of type ClusterIP offers.
+  private static func hasOnlyClusterAddresses(_ route: Object, in cluster: Cluster) -> Bool {
+    let points = route.spec["entryPoints"].items
+    for point in points {
+      var isKnown = false
+      for release in cluster.valuesOfTraefik {
+        let (port, service) = (release.values["ports"][point.text ?? ""], release.values["service"])
+        if port.node == nil { continue }
+        let type = release.isOlder(than: "40") ? service["type"] : service["spec"]["type"]
+        let isOffered = cluster.services.contains { other in
+          other.isExternal && other.ports.contains { $0["port"]?.text == port["port"].text }
+        }
+        guard type.text == "ClusterIP", !isOffered,
+          port["hostPort"].node == nil, release.values["hostNetwork"].text != "true",
+          service["externalIPs"].node == nil, service["spec"]["externalIPs"].node == nil,
+          service["additionalServices"].node == nil, release.showsAllValues
+        else { return false }
+        isKnown = true
+      }
+      if !isKnown { return false }
+    }
+    return !points.isEmpty
   }
 
   private static func tcpRoutes(_ cluster: Cluster) -> [Object] {

@@ -169,6 +169,7 @@ extension Network {
           ), as: "protocol of \(found.name)")
         continue
       }
+      listeners.removeAll { refuses($0, route.kind) }
       let accepting = listeners.filter { listener in
         switch listener["allowedRoutes"]["namespaces"]["from"]?.text ?? "Same" {
         case "Same":

@@ -16,7 +16,7 @@ extension Nodes {
       """,
     fix: Fix(
       """
-      Remove metricsBindAddress to use the default, 127.0.0.1:10249. If Prometheus needs the \
+      Remove metricsBindAddress (or --metrics-bind-address) to use the default, 127.0.0.1:10249. If Prometheus needs the \
       metrics, keep the address, and allow only Prometheus through the host firewall.
       """,
       .remove("metrics-bind-address")),

@@ -15,7 +15,8 @@ extension Objects {
       """,
     fix: """
       Set the volume's defaultMode to 0444, or to 0555 for scripts. For private keys, which many \
-      programs reject if anyone can read them, set fsGroup in the pod's securityContext instead.
+      programs reject if anyone can read them, set fsGroup in the pod's securityContext instead. \
+      If the container should not read the files, keep the mode and waive the finding.
       """,
     needs: [.manifests],
     examples: """

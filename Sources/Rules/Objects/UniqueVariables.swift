@@ -43,6 +43,20 @@ extension Objects {
         env: [{name: A, value: a}, {name: A, value: a}]
       # not applicable
       -- Deployment --
+      # passes: both come from the same key
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env:
+        - {name: A, valueFrom: {secretKeyRef: {name: db, key: user}}}
+        - {name: A, valueFrom: {secretKeyRef: {key: user, name: db}}}
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env:
+        - {name: A, valueFrom: {secretKeyRef: {name: db, key: user}}}
+        - {name: ↓A, valueFrom: {configMapKeyRef: {name: db, key: user}}}
       """,
     judging: \.allContainers
   ) { subject, _ in
@@ -55,14 +69,17 @@ extension Objects {
         values[text] = variable
         continue
       }
-      let isSame =
-        first["value"]?.text == variable["value"]?.text && first["valueFrom"].given == nil
-        && variable["valueFrom"].given == nil
-      if isSame { continue }
+      if source(of: first) == source(of: variable) { continue }
       return .fails(
         "sets the variable \(text) twice", at: name.location,
         related: [Related("first value", at: first.location)])
     }
     return .passes
+  }
+
+  /// The fields of a variable and their values, in no particular order.
+  private static func source(of variable: Node) -> Set<String> {
+    Set(variable.descendants(limit: 20).map { "\($0.key)=\($0.node.text ?? "")" })
+      .subtracting(["value=", "valueFrom="])
   }
 }

@@ -46,7 +46,7 @@ extension Storage {
   static let fixForRedis: Fix = """
     If the data has to outlive the pod, mount a PersistentVolumeClaim at /data; in a Deployment, \
     also set strategy: {type: Recreate}. \(Fix.patchForRecreate) The change replaces the \
-    pod, so let its queues drain or copy the data first. If it is only a cache, remove the option.
+    pod, so let its queues drain or copy the data first. If it is only a cache, use --save "" and --appendonly no.
     """
 
   /// The failure of a database whose data is on the hostPath volume, if its pod has no other node to move to.

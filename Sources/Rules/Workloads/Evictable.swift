@@ -14,7 +14,8 @@ extension Workloads {
       """,
     fix: """
       Protect the workload with a PodDisruptionBudget, then remove the annotation. Keep it only \
-      for jobs that cannot be repeated.
+      for jobs that cannot be repeated, and for a database with a single pod, which no budget can \
+      protect without blocking drains.
       """,
     aliases: ["add-safe-to-evict", "add-karpenter-donot-evict"],
     needs: [.manifests],

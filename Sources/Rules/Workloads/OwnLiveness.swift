@@ -86,8 +86,20 @@ extension Workloads {
     if isItself { return .passes }
     return .fails(
       "has a livenessProbe that checks \(host), so it is restarted when \(host) is down",
-      at: probe["exec"]["command"]?.location)
+      at: probe["exec"]["command"]?.location,
+      fix: addressServices.contains(host) ? fixForKillSwitches : nil)
   }
+
+  /// They tell a client its public address.
+  private static let addressServices = [
+    "ipinfo.io", "ifconfig.co", "ifconfig.me", "ifconfig.io", "icanhazip.com", "api.ipify.org",
+    "am.i.mullvad.net",
+  ]
+
+  private static let fixForKillSwitches: Fix = """
+    If the probe stops the container when its VPN is down, keep it until a firewall or a NetworkPolicy \
+    blocks traffic outside the tunnel. Otherwise, make it check only the process itself.
+    """
 
   /// The path of the liveness probe, if each probe has the path that is named after the other.
   private static func swappedPath(of container: Container) -> Node? {

@@ -88,7 +88,7 @@ extension Workloads {
     for container in workload.template.containers where container.role == .main {
       guard let policy = container.node["restartPolicy"], !policy.isNull else { continue }
       faults.add(
-        "sets restartPolicy in \(container.mention), but Kubernetes 1.\(minor) allows it only in init "
+        "sets restartPolicy in \(container.phrase), but Kubernetes 1.\(minor) allows it only in init "
           + "containers", in: container.name, at: policy.location,
         fix: """
           Remove it. To run the container alongside the others only until they finish, move it to \

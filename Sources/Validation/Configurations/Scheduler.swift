@@ -144,7 +144,8 @@ extension Review {
       if !seen.insert(
         "\(constraint["topologyKey"]?.text ?? "") \(constraint["whenUnsatisfiable"]?.text ?? "")"
       ).inserted {
-        refuse(constraint, "may not repeat the topologyKey and whenUnsatisfiable of another")
+        refuse(
+          constraint, "must differ from the other constraints in topologyKey or whenUnsatisfiable")
       }
     }
   }
