@@ -149,6 +149,12 @@ extension Root {
       return EnvironmentRank(other.title) <= .unknown && objects.count * 3 < other.objects.count
         && staysInSmallPart(of: other)
     }
+    // The settings of Argo CD, in a folder that the kustomization above it lists.
+    if title.hasPrefix(other.title + "/"), title.hasSuffix("/argocd"), cluster == other.cluster,
+      !objects.isEmpty, objects.isStrictSubset(of: other.objects)
+    {
+      return true
+    }
     guard let folder = clusterFolder, folder == other.clusterFolder else { return false }
     return title.holds("/apps/") && !other.title.holds("/apps")
       && objects.count * 4 < other.objects.count
