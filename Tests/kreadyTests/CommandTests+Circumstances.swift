@@ -199,6 +199,23 @@ extension CommandTests {
     ---
     {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
     """,
+    """
+    In each unprivileged container's securityContext, set runAsNonRoot
+    -- web.yaml
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: web}
+    spec:
+      selector: {matchLabels: {app: web}}
+      template:
+        metadata: {labels: {app: web}}
+        spec: {containers: [{name: web, image: "acme/web:1.4"}], initContainers: [{name: tune, image: "busybox:1.37", securityContext: {privileged: ⟨false¦true⟩}}]}
+    """,
+    """
+    a CronJob needs none
+    -- job.yaml
+    {apiVersion: batch/v1, kind: CronJob, metadata: {name: a}, spec: {⟨backoffLimit: 1¦selector: {}⟩}}
+    """,
   ])
   func circumstancesChangeTheFinding(_ text: String) throws {
     try expectPhraseInSecondVariant(text, "--all")

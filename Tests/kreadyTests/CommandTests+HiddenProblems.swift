@@ -123,6 +123,32 @@ extension CommandTests {
     ---
     {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
     """,
+    """
+    1 variant: argocd/argocd
+    -- argocd/kustomization.yaml
+    resources: [web.yaml⟨¦, argocd⟩]
+    -- argocd/web.yaml
+    {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web, namespace: argocd}, spec: {project: default, source: {repoURL: "https://example.com/a", path: web}, destination: {name: in-cluster}}}
+    -- argocd/argocd/application.yaml
+    {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: argocd, namespace: argocd}, spec: {project: default, source: {repoURL: "https://example.com/a", path: argocd/argocd}, destination: {name: in-cluster}}}
+    -- argocd/argocd/kustomization.yaml
+    resources: [a.yaml]
+    -- argocd/argocd/a.yaml
+    {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: argocd}}
+    ---
+    {apiVersion: v1, kind: ConfigMap, metadata: {name: b, namespace: argocd}}
+    -- web/kustomization.yaml
+    resources: [web.yaml]
+    -- web/web.yaml
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: web}
+    spec:
+      selector: {matchLabels: {app: web}}
+      template:
+        metadata: {labels: {app: web}}
+        spec: {containers: [{name: web, image: "acme/web:1.4"}]}
+    """,
   ])
   func oneProblemDoesNotHideAnother(_ text: String) throws {
     try expectPhraseInSecondVariant(text)

@@ -91,6 +91,9 @@ extension FieldProblem {
   public var message: String {
     let whole = printableField
     switch kind {
+    // The API server generates the selector of each Job, and refuses one in the template.
+    case .unknown(.below("jobTemplate.spec")) where name == "selector":
+      return "has the unknown field \(whole) (a CronJob needs none: remove it)"
     case .unknown(let place):
       return "has the unknown field \(whole)\(place.map { " (\($0.words(in: path)))" } ?? "")"
     case .since(let minor):

@@ -45,7 +45,7 @@ struct ChartNotice {
     ChartNotice(
       address: "kubernetes.github.io/dashboard", since: "2026-01-28",
       fix:
-        "The Kubernetes Dashboard is retired. Replace it with Headlamp, using per-user logins and the same limits on who can reach it. Set clusterRoleBinding.create: false in Headlamp's chart, which otherwise binds cluster-admin."
+        "The Kubernetes Dashboard is retired. Replace it with Headlamp, using per-user logins and the same limits on who can reach it. Set clusterRoleBinding.create: false in Headlamp's chart, which otherwise binds cluster-admin. Point any Ingress at the new Service, and delete the Dashboard's admin account."
     ),
     // kubernetes-sigs/headlamp issue 3062
     ChartNotice(
