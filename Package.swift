@@ -200,6 +200,8 @@ func fewerOptimisations(in module: String) -> [String] {
   if ["Rules", "Validation", "Assessment", "Survival", "HCL", "kready"].contains(module) {
     passes.append("stack-promotion")
     notInlined += ["-Xllvm", "-sil-inline-never-functions=$sSa6append"]
+  } else if ["Inventory", "Reports", "Flags"].contains(module) {
+    passes.append("stack-promotion")
   }
   return notInlined + [
     "-Xllvm", "-sil-inline-overall-caller-block-limit=20",
@@ -272,8 +274,8 @@ for target in package.targets {
       linux += ["-Xllvm", "-apply-ext-tsp-for-size"]
     }
     // The copies of generic functions take part in that only where audits spend little time.
-    if ["Rules", "Validation", "Assessment", "Survival", "Reports", "HCL", "kready"].contains(
-      module)
+    if !["Text", "YAML", "Loops", "Kubernetes", "Kustomize", "Engine", "Certificates", "Archives"]
+      .contains(module)
     {
       linux += ["-Xllvm", "-enable-linkonceodr-outlining"]
     }
