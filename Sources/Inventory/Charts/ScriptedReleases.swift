@@ -112,7 +112,11 @@ struct ScriptedReleases {
       "setup-minikube", "k3d-action", "action-k3s", "use-context docker-desktop",
       "use-context minikube", "use-context kind-",
     ]
+    // `# Traefik in minikube`
+    let title = file.path.hasSuffix(".md") ? Array(file.bytes.prefix { $0 != 0x0A }) : []
     return signs.contains(where: file.bytes.holds)
+      || [" in minikube", " on minikube", " in Minikube", " on Minikube"].contains(
+        where: title.holds)
   }
 
   private static func isForProduction(_ path: String, in found: FoundInputs) -> Bool {

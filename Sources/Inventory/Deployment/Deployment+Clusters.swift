@@ -178,7 +178,7 @@ extension Deployment {
           && !areLikely.contains(true)
         || areLikely[index]
         // `virginia` deploys `apps/prod-us`. So may `dev`, while the cluster for production is empty.
-        || notes.isGitOps && (ranks[index] == .unknown || isFirstEmpty)
+        || (ranks[index] == .unknown || isFirstEmpty)
           && folders.contains { TreePath.lastPart($0).prefix { $0 != "-" }.isCalledProduction }
       let isTest = environments.testsProduction(index)
       return ClusterInputs(

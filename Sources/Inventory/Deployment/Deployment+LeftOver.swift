@@ -237,7 +237,7 @@ extension Deployment {
     if objects.contains(where: { Fragment.isOne($0, of: file, named: found.named) }) { return }
     guard let folder = lister(of: path, among: built), !isNamed(path, below: folder) else {
       if hasGitOps || workloads.isEmpty { return }
-      return judgesAll ? plain.append(file) : notes.undeployed.append(file.path)
+      return judgesAll || isApplied(path) ? plain.append(file) : notes.undeployed.append(file.path)
     }
     if objects.allSatisfy(SetAside.isForm)
       || path.hasSuffix(".template.yaml") && objects.allSatisfy({ $0.kind == "Secret" })
@@ -254,9 +254,10 @@ extension Deployment {
     let isMentioned = instructions.mention(file, in: tree)
     // Texts name encrypted files to say how they are edited.
     if isMentioned, !hasGitOps && object.node["sops"] == nil || isApplied(path) {
+      if hasGitOps { return }
       // People apply it themselves.
-      if !hasGitOps { plain.append(file) }
-      return
+      return !judgesAll && instructions.onlyOffer(TreePath.lastPart(path))
+        ? notes.undeployed.append(file.path) : plain.append(file)
     }
     // Secrets are kept out of GitOps on purpose, unless they are encrypted for it.
     let wanted = objects.filter { $0.kind != "Secret" || $0.node["sops"] != nil }

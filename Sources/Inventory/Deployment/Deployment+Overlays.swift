@@ -58,7 +58,8 @@ extension Deployment {
   }
 
   /// Whether a kustomization that others build on also runs as it is: `overlays/prod`, or one that people
-  /// apply, below such as `overlays/staging`. Below `overlays/prod-eu`, it may be unfinished.
+  /// apply, below such as `overlays/staging`. Below `overlays/prod-eu`, it may be unfinished, unless
+  /// people apply it.
   private func runsItself(
     _ folder: String, below others: [String], _ outlines: [String: Outline]
   )
@@ -70,7 +71,7 @@ extension Deployment {
       let name = own.dropFirst(common).joined(separator: "/").lowercased()
       let copy = above.dropFirst(common).joined(separator: "/")
       guard EnvironmentRank(copy) >= .staging || copy == "dr" || copy.hasSuffix("-canary") else {
-        return false
+        return name.isCalledProduction && !copy.holds("/") && applied.contains(folder)
       }
       if name.isCalledProduction, !copy.holds("/") { return true }
       // A cluster for staging also lists `issuers/production` and `live-chat`.

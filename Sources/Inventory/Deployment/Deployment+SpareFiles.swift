@@ -30,9 +30,11 @@ extension Deployment {
     }
     // An application called `archive` has that name in its objects too, and is not beside manifests.
     let archives = inArchives.filter { folder, inside in
-      let isBeside = files.contains {
-        TreePath.parent($0.path) == TreePath.parent(folder) && Manifests.mayStand(in: $0.file)
-      }
+      let above = TreePath.parent(folder)
+      let isBeside =
+        tree.kustomization(in: above + "/base") != nil && !tree.hasFolder(folder + "/base")
+        && !inside.contains { $0.path.folder.hasSuffix("archive") }
+        || files.contains { TreePath.parent($0.path) == above && Manifests.mayStand(in: $0.file) }
       return (isBeside || Set(inside.map(\.path.folder)).count > 4)
         && tree.kustomization(in: folder) == nil && !tree.hasFolder(folder + "/prod")
         && !inside.flatMap(Manifests.onlyObjects).contains { $0.title.holds("archiv") }

@@ -44,7 +44,7 @@ final class Deployment {
         isKustomization(file) || SetAside.folder(of: file, named: found.named) != nil
           || GitOpsObject.mayStand(in: file) || SetAside.isExpected(file.path)
           || SetAside.configuresKind(file) || file.path.holds("/archive/")
-          || SetAside.isInOldCopy(file.path)
+          || SetAside.isInOldCopy(file.path) || found.files.count > 1 && SetAside.isTestPod(file)
           || file.path.hasSuffix("-test.yaml") && file.names(kind: "Test")
       }
     if isPlain { Pipelines(found, Instructions(found.files)).record(in: &found.deployment) }

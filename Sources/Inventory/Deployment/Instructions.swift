@@ -161,6 +161,17 @@ struct Instructions {
     }
   }
 
+  /// Whether a paragraph calls the file opt-in, and nothing tells people to deploy it.
+  func onlyOffer(_ name: String) -> Bool {
+    texts.contains { text in
+      text.bytes.holds("opt-in")
+        && String(decoding: text.bytes, as: UTF8.self).pieces(around: "\n\n").contains {
+          $0.holds("opt-in") && $0.contains(name) && !$0.holds("\n-") && !$0.holds("\n|")
+            && !$0.holds("```")
+        }
+    } && !deploy(name) && !apply(name)
+  }
+
   /// Whether a program in any language uses the file. Many folders have a `policy.yaml`, so only a name
   /// of three words or more tells.
   func haveProgram(using name: String) -> Bool {

@@ -3,7 +3,7 @@ import Text
 /// What the README in the folder that was named says about the cluster.
 struct Readme {
   private static let homeLabs: [StaticString] = [
-    "homelab", "home lab", "home-lab", "home-ops", "home cluster", "home-cluster",
+    "homelab", "home lab", "home-lab", "home-ops", "homeops", "home cluster", "home-cluster",
     "home kubernetes", "home-kubernetes",
   ]
   fileprivate static let distributions: Set<Substring> = [
@@ -80,9 +80,9 @@ struct Readme {
 
   /// "GitOps repo for a k3s homelab cluster", but not "A dashboard for a homelab".
   private static func introducesHomeLab(_ sentence: Substring) -> Bool {
-    let parts = sentence.pieces(around: " for a ")
-    guard parts.count == 2,
-      homeLabs.contains(where: parts[1].pieces(" ").prefix(3).joined(separator: " ").holds)
+    let parts = sentence.pieces(around: " for ")
+    guard parts.count == 2, case let rest = parts[1].pieces(" "),
+      homeLabs.contains(where: rest.prefix(rest.first == "a" ? 4 : 1).joined(separator: " ").holds)
     else { return false }
     let subjects: Set<Substring> = [
       "manifests", "configuration", "repo", "repository", "gitops", "flux", "fluxcd", "and",
@@ -92,10 +92,17 @@ struct Readme {
 
   var speaksOfProduction: Bool { head.holds("production") || head.holds("customer") }
 
-  /// "K3s Home Operations" and "Kubernetes at Home", but no title with other words.
+  /// "Personal K3s Cluster with Flux". "K3s Home Operations" and "Kubernetes at Home", but no such title with
+  /// other words.
   private static func isAtHome(_ title: Substring) -> Bool {
     let others: Set<Substring> = ["my", "at", "home", "operations", "infrastructure", "repository"]
     let words = title.pieces { !$0.isLetter && !$0.isNumber }
+    let start = words.drop { $0 == "my" }.prefix(3)
+    if start.first == "personal", start.contains("cluster"),
+      start.dropFirst().first.map(distributions.contains) == true
+    {
+      return true
+    }
     return words.contains("home") && words.count > 1
       && others.union(distributions).isSuperset(of: words)
   }

@@ -47,14 +47,15 @@ enum SetAside {
       || name == "demos"
   }
 
-  /// Whether the comment at the head of a file says that production does not use it, or it is the
-  /// ingress-nginx for kind, which selects a label that kind's guide gives to its node.
+  /// Whether the comment at the head of a file says that production does not use it, it is a
+  /// `test-pod.yaml`, or the ingress-nginx for kind, which selects a label of kind's guide.
   static func isForTests(_ file: SourceFile) -> Bool {
     if file.path.lastPiece("/").hasPrefix("kind-"), file.bytes.holds(" ingress-ready: "),
       file.bytes.holds("ingress-nginx")
     {
       return true
     }
+    if isTestPod(file) { return true }
     guard file.bytes.first == UInt8(ascii: "#") else { return false }
     let head = Array(file.bytes.prefix(1_500))
     let signs: [StaticString] = [
@@ -65,6 +66,13 @@ enum SetAside {
     else { return false }
     let comment = head.split(separator: UInt8(ascii: "\n")).prefix { $0.first == UInt8(ascii: "#") }
     return place < comment.last?.endIndex ?? 0
+  }
+
+  /// Whether a file such as `test-pod.yaml` has only bare Pods, which somebody wrote to try something.
+  static func isTestPod(_ file: SourceFile) -> Bool {
+    let names = ["/test-pod.yaml", "-test-pod.yaml", "_test_pod.yaml", "_test_pods.yaml"]
+    return names.contains(where: file.path.hasSuffix) && file.names(kind: "Pod")
+      && !file.bytes.holds("template:") && !file.bytes.holds("uid:")
   }
 
   /// Whether it is the configuration of a kind cluster, in a folder for developers.
@@ -82,7 +90,9 @@ enum SetAside {
       "demo", "snakeoil", "spec",
     ]
     // `.dev` and `.local` are also the ends of host names.
-    let names = path.lowercased().pieces("/").map { $0.prefix { $0 != "." } }
+    let programs = ["local-path", "local-storage", "local-volume", "local.hub", "dev-portal"]
+    let names = path.lowercased().pieces("/").filter { !programs.contains(where: $0.hasPrefix) }
+      .map { $0.prefix { $0 != "." } }
     // Below `prod`, a folder `local-path` or `dev-portal` is an application.
     let split = names.contains(where: \.isCalledProduction) ? names.suffix(1) : names[...]
     return !trials.isDisjoint(with: names + split.flatMap { $0.pieces(atAnyOf: "-_") })

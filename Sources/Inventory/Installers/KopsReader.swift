@@ -9,8 +9,14 @@ enum KopsReader {
     let clusters = clusters(draft)
     return nodeups(draft)
       + clusters.flatMap { cluster in
+        let written = draft.configurations.first {
+          $0.title == cluster.title && $0.group == cluster.group && $0.file.path.isYAMLFile
+            && !cluster.file.path.isYAMLFile
+        }
         // Groups of one name in several clusters could not be told apart.
-        components(cluster, KopsGroup.groups(of: cluster, draft), isOnly: clusters.count == 1)
+        return components(
+          cluster, writtenAs: written ?? cluster, KopsGroup.groups(of: cluster, draft),
+          isOnly: clusters.count == 1)
       }
   }
 
@@ -31,16 +37,17 @@ enum KopsReader {
     cluster.spec.entries.reduce(0) { $0 + 1 + $1.value.entries.count }
   }
 
+  /// `written` is the spec that people edit, in which a missing setting is reported.
   private static func components(
-    _ cluster: Object, _ groups: [KopsGroup], isOnly: Bool
+    _ cluster: Object, writtenAs written: Object, _ groups: [KopsGroup], isOnly: Bool
   ) -> [DescribedComponent] {
     guard let spec = cluster.spec else { return [] }
     let version = spec["kubernetesVersion"]?.text.flatMap { Version($0) }
     // Where kops has filled the spec in, the fields are those that it chose.
     let isFilledIn = spec["kubeAPIServer"]["image"] != nil
     let masters = isOnly ? groups.filter(\.isControlPlane).flatMap(\.hostNames) : []
-    let whole = cluster.node.keyLocation("spec") ?? spec.location
-    func place(_ key: String) -> Location { spec.keyLocation(key) ?? whole }
+    let whole = written.node.keyLocation("spec") ?? spec.location
+    func place(_ key: String) -> Location { written.spec?.keyLocation(key) ?? whole }
     func component(_ program: Program, _ own: InstallerArguments) -> DescribedComponent {
       var arguments = own
       arguments.give(Kops.options(of: program), in: cluster.node.at, isFilledIn: isFilledIn)

@@ -169,7 +169,17 @@ struct Yield: Sendable {
     var known = Set(resources.map(\.identity.key))
     for resource in added {
       guard known.insert(resource.identity.key).inserted else {
-        throw BuildError("has \(resource.identity.title) twice", at: place, kind: .repeatedObject)
+        let twins = (resources + added).filter { $0.identity.key == resource.identity.key }
+        let old = twins.map(\.original).first { $0.name != resource.identity.name }
+        guard let old, old.type.kind == "Namespace" else {
+          throw BuildError("has \(resource.identity.title) twice", at: place, kind: .repeatedObject)
+        }
+        throw BuildError(
+          "has \(resource.identity.title) twice, because a base renames \(old.title)", at: place,
+          kind: .joinedNamespaces,
+          fix:
+            "The field namespace renames every Namespace. Move \(old.title) and its objects to a separate kustomization without that field, and apply it on its own."
+        )
       }
     }
     resources += added

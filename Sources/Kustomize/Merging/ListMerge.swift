@@ -155,6 +155,13 @@ private struct DisorderlyJoin {
       }
       for (index, element) in allOlds.enumerated()
       where !keptOlds.contains(index) && !isMeant(element.value) {
+        // Of two variables with one name, only the later counted.
+        let name = list == "env" ? element.value["name"]?.text : nil
+        if name != nil,
+          keptOlds.contains(where: { $0 > index && allOlds[$0].value["name"]?.text == name })
+        {
+          continue
+        }
         merge.note(.init(element: element.value, list: list, isOfPatch: false))
       }
       for (index, element) in allPatches.enumerated()
