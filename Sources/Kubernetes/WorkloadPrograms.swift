@@ -76,7 +76,7 @@ extension Workload {
           "atlantis", "tide", "horologium", "ghproxy", "boskos",
           "crier", "status-reconciler", "gotosocial", "actual-server", "changedetection.io",
           "actual", "meilisearch", "pairdrop", "sablier", "velero", "external-dns", "teslamate",
-          "hedgedoc", "codimd", "ntfy",
+          "hedgedoc", "codimd", "ntfy", "iperf3",
         ].contains(container.image?.baseName)
           || container.image.map { "/\($0.repository)".holds("/fluxcd/") } ?? false
           || container.declares("25565")

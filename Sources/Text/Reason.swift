@@ -173,7 +173,9 @@ extension Location {
     {
       return text
     }
-    guard words.count > 2, words.contains(where: { reasons.contains(String($0)) }),
+    let isDecision = ["One pod. ", "One replica. ", "Single replica: "].contains(
+      where: text.hasPrefix)
+    guard words.count > 2, isDecision || words.contains(where: { reasons.contains(String($0)) }),
       !text.hasPrefix("kready:"),
       // helm-docs takes such a comment for the description of a value.
       !text.hasPrefix("-- ")

@@ -61,7 +61,7 @@ import Testing
     resource "digitalocean_kubernetes_cluster" "shop" { version = "1.29.1-do.0" }
     """,
     """
-    apiserver/limited-access|or they lose their connection. Set api_server_access_profile.authorized_ip_ranges
+    apiserver/limited-access|or the nodes cannot reach the API server. Set api_server_access_profile.authorized_ip_ranges
     -- main.tf --
     resource "azurerm_kubernetes_cluster" "shop" {}
     """,

@@ -20,7 +20,7 @@ extension CommandTests {
     spec: {parentRefs: [{name: main}], hostnames: [ui.shop.example]}
     """,
     """
-    with which Loki 3 does not start
+    which stops Loki 3 from starting
     -- release.yaml
     {apiVersion: source.toolkit.fluxcd.io/v1, kind: HelmRepository, metadata: {name: charts}, spec: {url: "https://grafana.github.io/helm-charts"}}
     ---

@@ -110,7 +110,7 @@ public struct Advice: Sendable {
     if let sops = judgement.object?.node["sops"], sops["mac"] != nil,
       sops["mac_only_encrypted"]?.bool != true, rule.area == "input"
     {
-      return "Edit the file with sops, which cannot decrypt it after a change by hand."
+      return "Edit the file with sops; editing it by hand breaks decryption."
     }
     // docs.k3s.io/installation/packaged-components
     if let object = judgement.object, object.namespace == "kube-system", object.template != nil,

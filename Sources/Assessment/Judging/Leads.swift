@@ -71,6 +71,7 @@ struct Leads {
   /// update of a stateless workload only hangs, with the old pods still running.
   func caution(about judgement: Judgement, _ rule: Rule) -> String? {
     guard let object = judgement.object, !rule.traits.contains(.replicas),
+      rule.id != "workloads/rollback",
       ["workloads", "pods", "quotas", "storage", "images", "rbac"].contains(rule.area)
     else { return nil }
     var warnings: [String] = []
@@ -89,7 +90,7 @@ struct Leads {
         ?? (object.isChartRelease && object.kind != "ApplicationSet")
     {
       warnings.append(
-        "Its image can no longer be pulled (\(Self.ruleOfLostImages)), so replace that in the same change."
+        "Its image can no longer be pulled (\(Self.ruleOfLostImages)), so replace it in the same change."
       )
     }
     return warnings.isEmpty ? nil : warnings.joined(separator: " ")

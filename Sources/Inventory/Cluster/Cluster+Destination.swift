@@ -32,6 +32,13 @@ extension Cluster {
   /// Whether an annotation tells Flux not to apply the object, and Flux is the only GitOps controller.
   public func isSkippedByFlux(_ object: Object) -> Bool { object.isIgnoredByFlux && hasOnlyFlux }
 
+  /// Whether Argo CD is the only GitOps controller, and deploys the input.
+  public var hasOnlyArgo: Bool {
+    inputs.deployment.isGitOps
+      && objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty
+      && !["Application", "ApplicationSet"].allSatisfy { objects($0, group: "argoproj.io").isEmpty }
+  }
+
   /// Whether Flux is the only GitOps controller.
   public var hasOnlyFlux: Bool {
     !objects("Kustomization", group: "kustomize.toolkit.fluxcd.io").isEmpty

@@ -37,9 +37,10 @@ extension Node {
     return found
   }
 
-  /// Where the values stand that `enabled: false` switches off, if this is a block of YAML text.
+  /// Where the values stand that `enabled: false` or `type: sqlite` switches off, if this is a block of YAML text.
   public var switchedOffValues: [Range<Int>] {
-    guard text?.holds("enabled:") == true else { return [] }
+    let signs: [StaticString] = ["enabled:", "sqlite", "SQLite"]
+    guard let text, signs.contains(where: text.holds) else { return [] }
     // Only what is read where it stands has the offsets of this file.
     let documents = EmbeddedDocument.read(self).filter { $0.file.enclosing == nil }.map(\.node)
     var pending: [(part: ChartValues, isOff: Bool)] = documents.map {
@@ -56,8 +57,10 @@ extension Node {
         if isOff { off.insert(range) } else { used.insert(range) }
       }
       for item in part.items { pending.append((part: item, isOff: isOff || item.isOff)) }
+      let hasNoLogin = part["type"].text?.lowercased().hasPrefix("sqlite") == true
       for (key, value) in part.entries {
-        pending.append((part: value, isOff: isOff || value.isUnused(named: key)))
+        let isUnused = value.isUnused(named: key) || hasNoLogin && key == "password"
+        pending.append((part: value, isOff: isOff || isUnused))
       }
     }
     // An alias may use the value elsewhere.

@@ -64,6 +64,16 @@ func textualSecrets(_ bytes: [UInt8]) -> [Range<Int>] {
   return ranges
 }
 
+/// Whether it is `user:password`, for a host below example.com (RFC 2606).
+private func isLoginOfExample(_ bytes: [UInt8], _ login: Range<Int>) -> Bool {
+  guard matches(bytes, login.lowerBound, "user:password@") else { return false }
+  let host = bytes[login.upperBound...].prefix(100).prefix {
+    $0 > 0x20 && !":/\"'".utf8.contains($0)
+  }
+  let name = String(decoding: host, as: UTF8.self)
+  return name == "@example.com" || name.hasSuffix(".example.com")
+}
+
 /// The `user:password` before the `@` of a URL whose authority begins at `start` (RFC 3986,
 /// section 3.2); a user alone is no secret.
 private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
@@ -76,6 +86,7 @@ private func userInformation(_ bytes: [UInt8], from start: Int) -> Range<Int>? {
       if ["user:pass", "unused:unused"].contains(where: { bytes[start..<at].elementsEqual($0.utf8) }
       )
         || matches(bytes, start, "username:password@host:port")
+        || isLoginOfExample(bytes, start..<at)
         // go2rtc has a region in place of the password.
         || start >= 9 && matches(bytes, start - 9, "xiaomi://") && at - (password ?? start) == 2
       {

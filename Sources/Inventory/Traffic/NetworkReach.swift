@@ -73,7 +73,7 @@ extension NetworkReach.Opening {
         guard let number = target.number else { return true }
         return (first...max(first, port["endPort"]?.int ?? first)).contains(number)
       }
-      return target.name == nil || wanted.text == target.name
+      return target.name == nil || wanted.text == target.name || wanted.isUnknown
     }
   }
 

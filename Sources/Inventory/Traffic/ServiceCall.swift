@@ -170,7 +170,37 @@ extension TrafficFacts {
               in: labels.dropFirst().first ?? workload.namespace, node: node)))
       }
     }
-    return found
+    if workload.isLongRunning || variables["PGPORT"] ?? variables["MYSQL_TCP_PORT"] != nil {
+      return found
+    }
+    return found + (arguments.last.map { dumps(in: $0, of: workload) } ?? [])
+  }
+
+  /// The Services that a script dumps with `pg_dump -h NAME` or `mysqldump -h NAME`, at the default port.
+  private func dumps(in script: Node, of workload: Workload) -> [ServiceCall] {
+    guard let text = script.text, text.holds("dump"), !text.lowercased().holds("port=") else {
+      return []
+    }
+    for line in text.replacing("\\\n", with: " ").pieces(atAnyOf: "\n;|&") {
+      let words = line.pieces(atAnyOf: " \t\"'")
+      let isPostgres = words.first?.hasPrefix("pg_dump") == true
+      let port = isPostgres ? 5432 : 3306
+      guard isPostgres || words.first == "mysqldump" || words.first == "mariadb-dump",
+        !words.contains(where: { $0.hasPrefix(isPostgres ? "-p" : "-P") || $0 == "--port" }),
+        let host = words.drop(while: { $0 != "-h" }).dropFirst().first.map(String.init),
+        let services = services(at: host, for: workload), let service = services.first,
+        service.ports.contains(where: { $0["port"]?.int == port })
+      else { continue }
+      let reference = ObjectReference(
+        from: workload.object, to: "Service", service.name, in: service.object.namespace,
+        node: script)
+      return [
+        ServiceCall(
+          client: workload, host: host, port: port, isPortImplied: false, services: services,
+          isShared: false, location: script.location, reference: reference)
+      ]
+    }
+    return []
   }
 
   /// The addresses in the configuration file of cloudflared. A tunnel with a token gets its rules from

@@ -70,7 +70,7 @@ extension Workload {
 
   var isNamedAsSample: Bool {
     ["test", "example", "demo"].contains(noun) || name.hasPrefix("hello-")
-      || ["test-service", "demo-app"].contains(name)
+      || ["test-service", "test-app", "demo-app"].contains(name)
   }
 
   /// Whether it is a graphical desktop, an editor or a notebook, whose session lives in one pod.
@@ -90,7 +90,8 @@ extension Workload {
         || object.sourceFolder.lastPiece("/").hasPrefix("grafana"))
   }
 
-  var isNamedAsWorker: Bool { Self.workers.contains(noun) }
+  /// Whether its name says that it takes its work from a queue or a clock.
+  public var isNamedAsWorker: Bool { Self.workers.contains(noun) }
 
   var isNamedForAdministrators: Bool { object.isNamedForAdministrators }
 
@@ -145,6 +146,7 @@ extension Workload {
     {
       return .accessory
     }
+    if program?.officialName == "nginx", namespace?.hasSuffix("-test") == true { return .accessory }
     return !keepsData && [noun, name[...], image[...]].contains(where: Self.accessories.contains)
       ? .accessory : nil
   }
@@ -160,7 +162,7 @@ extension Workload {
     "storybook", "errors", "robots-txt", "security-txt",
     "maintenance", "maintenance-page", "status-page", "statuspage", "purger", "nginx-errors",
     "custom-error-pages",
-    "error-pages", "speedtest", "librespeed", "it-tools", "cyberchef",
+    "error-pages", "speedtest", "librespeed", "iperf3", "it-tools", "cyberchef",
     "mcp", "exporter", "flower", "maintenance-sign", "pattern-library", "default-backend",
     "default-nginx-backend",
     "chrome", "chromium", "gotenberg", "tika", "sockpuppetbrowser", "flaresolverr",

@@ -101,8 +101,22 @@ extension Paper {
   fileprivate mutating func example(_ title: String, _ example: Example) {
     let isShort = example.text.contains("-- ")
     line(ink(title, .bold) + (isShort ? ink("  (only the fields that matter)", .faint) : ""))
+    // The base64 of a PEM block tells people only whether two keys are the same.
+    var keys: [Substring] = []
+    var isInKey = false
+    var previous: Substring = ""
     for each in example.text.pieces("\n", keepingEmpty: true) {
-      line(each.isEmpty ? "" : "  \(each)")
+      defer { previous = each }
+      if each.holds("-----END ") { isInKey = false }
+      if isInKey { continue }
+      guard previous.holds("-----BEGIN "), previous.hasSuffix("KEY-----"), each.count > 60 else {
+        line(each.isEmpty ? "" : "  \(each)")
+        continue
+      }
+      isInKey = true
+      let number = keys.firstIndex(of: each) ?? keys.count
+      if number == keys.count { keys.append(each) }
+      line("  \(each.prefix { $0 == " " })(key \(number + 1))")
     }
     line()
   }

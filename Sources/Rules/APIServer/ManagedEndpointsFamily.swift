@@ -17,7 +17,7 @@ extension APIServer {
         "First check that the private endpoint is enabled and that the nodes use it, or they lose their connection. Then set "
       // learn.microsoft.com/azure/aks/api-server-authorized-ip-ranges
       case .aks:
-        "If the nodes go out through a firewall or NAT gateway, allow its addresses too, or they lose their connection. Set "
+        "If node egress uses a firewall or NAT gateway, allow its addresses too, or the nodes cannot reach the API server. Set "
       default: "Set "
       }
     return .fails("exposes the API server to the internet", fix: Fix(first + step))

@@ -33,6 +33,10 @@ extension Backup {
         command: [sh, -c, ↓"F=/tmp/$(date +%F).gz; pg_dump shop | gzip > $F\\n# aws s3 cp $F s3://b"]
       """,
     further: """
+      # fails: find only deletes old dumps
+      -- CronJob backup --
+      spec.jobTemplate.spec.template.spec.containers:
+      - {name: dump, command: [sh, -c, ↓'pg_dump shop > /tmp/a.sql; find /tmp -mtime +7 -delete']}
       # passes
       -- CronJob backup --
       spec.jobTemplate.spec.template.spec.containers:
@@ -82,10 +86,14 @@ extension Backup {
     let local: Set<Substring> = [
       "pg_dump", "pg_dumpall", "mysqldump", "mariadb-dump", "mongodump", "pg_isready", "gzip",
       "echo", "date", "set", "export", "cd", "mkdir", "ls", "du", "rm", "sleep", "exit", "[", "fi",
+      "wc", "true", "done",
     ]
     return script.replacing("2>&1", with: "").pieces(atAnyOf: "\n;&|(`").allSatisfy { command in
       let words = command.pieces(atAnyOf: " \t)")
-      let name = words.first { !$0.holds("=") && !["if", "then", "else", "!"].contains($0) }
+      let name = words.first {
+        !$0.holds("=") && !["if", "then", "else", "until", "do", "!"].contains($0)
+      }
+      if name == "find" { return !command.holds(" -exec") && !command.holds(" -ok") }
       return name.map(local.contains) ?? true
     }
   }

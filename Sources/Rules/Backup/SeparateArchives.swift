@@ -15,7 +15,7 @@ extension Backup {
       "Expected empty archive".
       """,
     fix: """
-      Before the Cluster is next created, give its archive a new serverName, and keep the old one in \
+      Before you recreate the Cluster, give its archive a new serverName, and keep the old one in \
       externalClusters. If you change the serverName of a running Cluster, take a base backup at once, and \
       restore from that name.
       """,

@@ -13,7 +13,7 @@ extension HA {
       """,
     fix: Fix(
       """
-      Set --shutdown-delay-duration slightly longer than the load balancer takes to detect the \
+      Set --shutdown-delay-duration just above the time the load balancer needs to detect a \
       shutdown; 15s is usually enough.
       """,
       .set("shutdown-delay-duration")),

@@ -232,7 +232,8 @@ extension Images {
 
   private static let fixForAlways: Fix = """
     Pin the image to the version that is currently running (imageID in the pod's status). If you release by \
-    moving the tag, have your pipeline set a new tag instead. Then remove imagePullPolicy: Always.
+    moving the tag, have your pipeline set a new tag instead. Then remove imagePullPolicy: Always. \
+    If a script replaces this image, keep it and audit the script's output.
     """
 
   /// actions/actions-runner-controller, issue 4242.

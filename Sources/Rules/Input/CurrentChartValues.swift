@@ -148,7 +148,7 @@ extension Input {
         path.hasPrefix("structuredConfig") || loki["structuredConfig"].entries.isEmpty
       else { return .notAssessed(missing: .other("the rendered chart")) }
       return .fails(
-        "sets loki.\(path), with which Loki 3 does not start", at: node.location,
+        "sets loki.\(path), which stops Loki 3 from starting", at: node.location,
         fix: """
           Remove shared_store and enforce_metric_name. Each entry of schemaConfig names its store in \
           object_store; with retention, also set compactor.delete_request_store. Read the upgrade \

@@ -15,8 +15,8 @@ extension Input {
       the replicas, volumes or limits that the file shows.
       """,
     fix: """
-      Delete the values, or nest them under the dependency's name or alias. Nested values take effect \
-      for the first time, so compare the output of helm template before and after. If a volume \
+      Delete the values, or nest them under the dependency's name or alias. Nesting makes the values \
+      take effect, so compare the output of helm template before and after. If a volume \
       changes, back up its data first.
       """,
     examples: """

@@ -10,8 +10,8 @@ extension Network {
     problem: "Target port does not exist",
     severity: .high, urgency: .broken,
     why: """
-      If no pod defines the named targetPort, the Service port has no endpoints and connections to \
-      it fail. The container port must have the same name and the same protocol.
+      If the targetPort matches no port of the pods, connections to the Service fail. The number \
+      or name, and the protocol, must match.
       """,
     fix: """
       Set targetPort to the port number that the application listens on, or add a container port with \
@@ -37,6 +37,15 @@ extension Network {
       spec.template.spec.containers: [{name: web, ports: [{name: http, containerPort: 8080}]}]
       """,
     further: """
+      # fails: 8080 is not 80
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: PORT, value: "8080"}]
+        ports: [{containerPort: 8080}]
+        readinessProbe: {tcpSocket: {port: 8080}}
+      -- Service --
+      spec.ports: [{port: 80, targetPort: ↓80}]
       # passes
       -- Service --
       spec.ports: [{port: 80}]
@@ -187,7 +196,7 @@ extension Network {
       let meant = containerPort(insteadOf: number, of: container, selected[0], in: cluster),
       let own = meant["containerPort"]?.int,
       !cluster.settings(of: container, in: selected[0]).contains(where: {
-        $0.value.contains("\(number)")
+        mentions(number, in: $0.value)
       }),
       !["health", "metric", "probe", "manage", "admin", "actuator", "mgmt", "status"].contains(
         where: (meant["name"]?.text ?? "").holds)

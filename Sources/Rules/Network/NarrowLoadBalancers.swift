@@ -15,7 +15,7 @@ extension Network {
       """,
     fix: """
       Set loadBalancerSourceRanges to the client networks, or use the cloud's annotation for an \
-      internal load balancer, which has a different address. If only pods use the Service, set \
+      internal load balancer, which changes the address. If only pods use the Service, set \
       type: ClusterIP, and remove nodePort, externalTrafficPolicy and loadBalancerSourceRanges.
       """,
     aliases: ["POP-1103", "restrict-loadbalancer", "C-0256", "exposed-services", "NET002"],

@@ -9,8 +9,8 @@ extension Network {
     problem: "NetworkPolicy allows all ingress traffic",
     severity: .medium,
     why: """
-      NetworkPolicies are additive: one policy that allows all traffic to all pods cancels the \
-      restrictions of every other policy in the namespace.
+      NetworkPolicies are additive: a rule that allows all traffic cancels every other restriction \
+      on the same pods and ports.
       """,
     fix: """
       Limit podSelector to the pods that need the traffic, and limit the rule to specific ports or \
@@ -40,6 +40,12 @@ extension Network {
       spec: {podSelector: {}, ingress: [{from: [↓{namespaceSelector: {}}]}]}
       """,
     further: """
+      # fails: a dash too many
+      -- NetworkPolicy --
+      spec.ingress: [{from: [{podSelector: {}}]}, ↓{ports: [{port: 5432}]}]
+      # passes: metrics are open to all
+      -- NetworkPolicy --
+      spec.ingress: [{from: [{podSelector: {}}]}, {ports: [{port: 9187}]}]
       # passes: a default-deny policy
       -- NetworkPolicy deny --
       spec: {podSelector: {}, policyTypes: [Ingress, Egress]}
@@ -57,13 +63,30 @@ extension Network {
         $0 !== policy && NetworkReach.limits($0, .ingress)
       }
     }
-    return openness(of: policy).mitigated(by: cancelsOthers() ? nil : "it cancels no other policy")
+    return openness(of: policy)?.mitigated(by: cancelsOthers() ? nil : "it cancels no other policy")
+      ?? openDatabase(in: policy) ?? .passes
   }
 
-  private static func openness(of policy: Object) -> Verdict {
+  /// A rule with only peers, and then one with only the port of a database. Other ports, such as those
+  /// for metrics, are often open to all on purpose.
+  private static func openDatabase(in policy: Object) -> Verdict? {
+    let rules = policy.spec["ingress"].items
+    guard rules.count == 2, NetworkReach.limits(policy, .ingress), rules[0]["ports"] == nil,
+      rules[0]["from"].given != nil, rules[1]["from"] == nil, rules[1]["ports"].items.count == 1,
+      let port = rules[1]["ports"].items[0]["port"]?.int, [3306, 5432, 6379, 27017].contains(port)
+    else { return nil }
+    return .fails(
+      "allows all sources on port \(port), because ports and from are separate rules",
+      at: rules[1].location,
+      fix:
+        "Check that from lists every client, and then remove the dash before ports, so that both form one rule."
+    )
+  }
+
+  private static func openness(of policy: Object) -> Verdict? {
     guard NetworkReach.limits(policy, .ingress),
       LabelSelector(policy.spec["podSelector"])?.isEmpty ?? true
-    else { return .passes }
+    else { return nil }
     for rule in policy.spec["ingress"].items where rule["ports"].items.isEmpty {
       let peers = rule["from"].items
       if peers.isEmpty {
@@ -83,6 +106,6 @@ extension Network {
           at: wide["ipBlock"]["cidr"]?.location)
       }
     }
-    return .passes
+    return nil
   }
 }

@@ -40,6 +40,16 @@ extension Network {
       spec.ports: [{port: 80, targetPort: 8080}]
       """,
     further: """
+      # fails: a worker declares no port
+      -- Deployment a --
+      spec.template.metadata.labels: {app: a, part-of: shop}
+      spec.template.spec.containers: [{name: a, ports: [{containerPort: 8080}]}]
+      -- Deployment a-worker --
+      spec.template.metadata.labels: {app: a-worker, part-of: shop}
+      spec.template.spec.containers: [{name: a, command: [celery, worker]}]
+      -- Service a --
+      spec.selector: ↓{part-of: shop}
+      spec.ports: [{port: 8080}]
       # passes
       -- Deployment b --
       spec.template.metadata.labels: {app: b, part-of: shop}
@@ -115,7 +125,9 @@ extension Network {
     for target in targets where Int(target) != nil {
       let (listening, others) = (
         selected.filter { declares($0, target) },
-        selected.filter { !declares($0, target) && !$0.template.running.flatMap(\.ports).isEmpty }
+        selected.filter {
+          !declares($0, target) && (!$0.template.running.flatMap(\.ports).isEmpty || onlyWorks($0))
+        }
       )
       guard let right = listening.first, let wrong = others.first else { continue }
       // Variants of one workload may lack a port that the Service still has.
@@ -165,6 +177,15 @@ extension Network {
     return ["app", "app.kubernetes.io/name"].contains { (key: String) -> Bool in
       other.template.labels[key] == other.name && meant.template.labels[key] == meant.name
     }
+  }
+
+  /// Whether it is a worker with a command of its own, which is ready although it may serve nothing.
+  private static func onlyWorks(_ workload: Workload) -> Bool {
+    workload.isNamedAsWorker
+      && workload.template.running.allSatisfy {
+        $0.readinessProbe == nil && $0.livenessProbe == nil && !$0.arguments.isEmpty
+          && !$0.settings.contains { $0.name.lowercased().holds("port") }
+      }
   }
 
   private static func declares(_ workload: Workload, _ target: String) -> Bool {

@@ -15,8 +15,8 @@ extension Network {
       """,
     fix: """
       Find out which tools use the API from outside the cluster, and give them kubectl \
-      port-forward or a route with a login. Then offer the port only in a ClusterIP Service; if that \
-      is a new one, point the clients in the cluster to it first. Rotate the keys and \
+      port-forward or a route with a login. Then expose the port only in a ClusterIP Service; if that \
+      Service is new, point in-cluster clients to it first. Rotate the keys and \
       credentials that the API could read.
       """,
     examples: """

@@ -16,8 +16,8 @@ extension Network {
       """,
     fix: """
       Allow ingress to the pods' port from the controller's namespace, with a namespaceSelector on \
-      kubernetes.io/metadata.name. If the controller uses hostNetwork, omit the from field to \
-      allow all sources.
+      kubernetes.io/metadata.name. If the controller uses hostNetwork, allow that port from all \
+      sources, in a policy that selects only these pods.
       """,
     needs: [.manifests],
     examples: """
@@ -62,7 +62,7 @@ extension Network {
       -- NetworkPolicy --
       spec.ingress:
       - from: []
-      # not assessed
+      # fails, mitigated
       -- no Deployment ingress/traefik --
       -- NetworkPolicy --
       spec.ingress:
@@ -89,7 +89,7 @@ extension Network {
       spec.template.spec.containers: [{name: a, image: "registry.k8s.io/ingress-nginx/controller:v1.14.0"}]
       -- NetworkPolicy --
       spec.ingress:
-      - from: [{podSelector: {}}]
+      - from: [{namespaceSelector: {matchLabels: {team: edge}}}]
       # not assessed: the controller may be in the mesh
       -- NetworkPolicy --
       spec.ingress: [{from: [{namespaceSelector: {}}], ports: [{port: 15008}]}]
@@ -140,18 +140,24 @@ extension Network {
           faults.add(doubt: .notAssessed(missing: .wholeCluster))
           continue
         }
-        guard let controller = controllers.first else {
+        // A chart may install the controller beside the application.
+        let admitsOnlyNeighbours =
+          openings.flatMap(\.peers).allSatisfy { $0["namespaceSelector"].given == nil }
+          && workload.namespace.map { $0 != "kube-system" && cluster.releases(into: $0).isEmpty }
+            == true
+        guard !controllers.isEmpty || admitsOnlyNeighbours else {
           faults.add(doubt: .notAssessed(missing: .other("the ingress controller's workload")))
           continue
         }
-        let rule = "port \(target.shown) from \(controller.title)"
+        let rule = "port \(target.shown) from \(controllers.first?.title ?? "another namespace")"
         faults.add(
           Verdict.fails(
             "cannot reach \(workload.title): no NetworkPolicy allows \(rule)",
             related: isolating.prefix(2).map {
               Related("a NetworkPolicy that isolates the pods", at: $0.location)
             }
-          ).missing("NetworkPolicy").mitigated(by: doubtAboutPolicies(in: cluster)),
+          ).missing("NetworkPolicy").mitigated(by: doubtAboutPolicies(in: cluster))
+            .mitigated(by: controllers.isEmpty ? "the controller is not in the input" : nil),
           as: "port \(target.shown) of \(workload.name)", cause: workload.title)
       }
     }

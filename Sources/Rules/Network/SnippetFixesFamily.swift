@@ -36,7 +36,7 @@ extension Network {
     ),
     (
       ["deny ", "return 40", "return 444", "internal;", "auth_"],
-      "Before you remove a snippet that blocks paths, route these paths to a Service without endpoints. If some clients must still reach them, use a second Ingress with whitelist-source-range, but first fix any finding of network/trusted-proxies."
+      "Before you remove a snippet that blocks paths, route these paths to a Service without endpoints (a regular expression needs use-regex and pathType: ImplementationSpecific). If some clients must still reach them, use a second Ingress with whitelist-source-range, but first fix any finding of network/trusted-proxies."
     ),
     (
       ["add_header", "more_set_headers"],

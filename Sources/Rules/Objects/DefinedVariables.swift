@@ -10,8 +10,8 @@ extension Objects {
     problem: "Reference to an undefined variable",
     severity: .medium,
     why: """
-      $(NAME) is replaced only if the variable NAME is defined earlier in the list. Otherwise the \
-      application receives the literal string $(NAME).
+      Kubernetes replaces only $(NAME), only in env, command and args, and only if NAME is already \
+      defined. Otherwise the application receives the literal text.
       """,
     fix: "Move the variable above any variables that refer to it.",
     needs: [.manifests],
@@ -35,6 +35,21 @@ extension Objects {
         - {name: DB_URL, value: ↓"postgres://web:${PASSWORD}@db/shop"}
       """,
     further: """
+      # fails
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, command: [web, --port, ↓$PORT], env: [{name: PORT, value: "80"}]}
+      # fails
+      -- ConfigMap --
+      data: {HOST: db, URL: ↓"http://$(HOST)/"}
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, envFrom: [{configMapRef: {name: web}}]}]
+      # passes: env may use what envFrom defines
+      -- ConfigMap --
+      data: {HOST: db}
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, envFrom: [{configMapRef: {name: web}}], env: [{name: URL, value: "http://$(HOST)/"}]}
       # passes: $(HOST) may be meant for a shell
       -- Deployment --
       spec.template.spec.containers:
@@ -92,19 +107,42 @@ extension Objects {
     if let failure = shellVariable(in: subject.container) ?? shellPassword(in: subject.container) {
       return failure
     }
+    if let failure = referenceInConfigMap(of: subject, in: cluster) { return failure }
     return subject.container.environment.isEmpty ? .notApplicable : .passes
   }
 
-  /// The failure for `--option=$NAME` where no shell reads the arguments.
+  /// The kubelet expands only the values that are written in `env` (`makeEnvironmentVariables`).
+  private static func referenceInConfigMap(of subject: WorkloadContainer, in cluster: Cluster)
+    -> Verdict?
+  {
+    let container = subject.container
+    if container.node["envFrom"].items.isEmpty { return nil }
+    let variables = cluster.variables(of: container, in: subject.workload)
+    for variable in variables.all {
+      guard let node = variable.value, let text = node.text, text.holds("$("), !text.holds(" "),
+        !container.environment.contains(where: { $0["value"]?.location == node.location }),
+        let name = text.variableReferences.first, name != variable.name, variables[name] != nil
+      else { continue }
+      return .fails(
+        "gets $(\(name)) in \(variable.name) from a ConfigMap, where Kubernetes does not expand it",
+        at: node.location,
+        fix: "Move this variable to the end of env in each container that uses it.",
+        whateverValue: true)
+    }
+    return nil
+  }
+
+  /// The failure for `--option=$NAME` or `$NAME` where no shell reads the arguments.
   private static func shellVariable(in container: Container) -> Verdict? {
     let arguments = container.arguments
     guard let first = arguments.first?.text,
-      arguments.contains(where: { $0.text?.holds("=$") == true }),
+      arguments.contains(where: { $0.text?.holds("$") == true }),
       !first.holds(" "),
       !arguments.contains(where: { $0.text?.hasSuffix("sh") == true || $0.text == "-c" })
     else { return nil }
     for argument in arguments {
-      let parts = argument.text?.pieces(around: "=$") ?? []
+      let text = argument.text ?? ""
+      let parts = (text.hasPrefix("$") ? "--=" + text : text).pieces(around: "=$")
       guard parts.count == 2, parts[0].hasPrefix("--"), !parts[0].holds(" "),
         container.environment.contains(where: { $0["name"]?.text?[...] == parts[1] })
       else { continue }

@@ -43,6 +43,10 @@ extension Objects {
         env: [{name: A, valueFrom: {secretKeyRef: {name: db, key: ↓usrename}}}]
       """,
     further: """
+      # fails, mitigated
+      -- Secret keys --
+      -- Deployment --
+      spec.template.spec.containers: [{name: web, envFrom: [{configMapRef: {name: ↓keys}}]}]
       # passes
       -- ConfigMap a --
       data: {level: info}
@@ -253,6 +257,7 @@ extension Objects {
           continue
         }
         doubt = doubt ?? unlisted(reference.kind, reference.name, for: workload, in: cluster)
+        doubt = doubt ?? otherKind(reference.kind, reference.name, for: workload, in: cluster)
         isUnsure = true
         continue
       }
@@ -281,21 +286,6 @@ extension Objects {
     if let first { return first.listing(details).covering(places: places) }
     if let doubt { return doubt }
     return isUnsure ? .notAssessed(missing: .wholeCluster) : .passing(unlessUnknown: unknown)
-  }
-
-  /// Fails if only a file that its kustomization has forgotten defines the object.
-  private static func unlisted(
-    _ kind: String, _ name: Node, for user: Workload, in cluster: Cluster
-  ) -> Verdict? {
-    let notes = cluster.inputs.deployment
-    guard let text = name.text,
-      let path = notes.unlistedObjects.path(of: kind, text, in: user.namespace),
-      notes.unlisted.contains(where: { $0.subject.shownPath == path })
-    else { return nil }
-    return Verdict.fails(
-      "needs \(kind) \(text), but no kustomization lists \(path)", at: name.location,
-      fix: fixForUnlisted
-    ).mitigated(by: "it may have been applied by hand")
   }
 
   private static let fixForTemplates: Fix = """

@@ -24,7 +24,7 @@ extension Objects {
   private static let fixForRoles: Fix = """
     A RoleBinding can use only a Role in its own namespace. If the subjects need the permissions in \
     the Role's namespace, move the binding there. If they need them here, create the Role here. If \
-    they work without them, delete the binding.
+    they do not need them, delete the binding.
     """
 
   private static let fixForMovedObjects: Fix = """

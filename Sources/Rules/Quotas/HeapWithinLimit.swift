@@ -32,6 +32,10 @@ extension Quotas {
         resources: {limits: {memory: 2Gi}}
       """,
     further: """
+      # fails, mitigated
+      -- Deployment --
+      spec.template.spec.containers:
+      - {name: web, args: [node, ↓--max-old-space-size=1024], resources: {limits: {memory: 1Gi}}}
       # fails
       -- Deployment --
       spec.template.spec.containers:
@@ -130,7 +134,10 @@ extension Quotas {
       at: least.location,
       related: subject.container.resources["limits"]["memory"].map {
         [Related("the memory limit", at: $0.location)]
-      } ?? [], fix: fixForSize(least))
+      } ?? [], fix: fixForSize(least)
+    ).mitigated(
+      by: limit < size || !least.text.holds("old")
+        ? nil : "Node.js takes only the heap that it needs")
   }
 
   private static func fixForSize(_ size: MemorySize) -> Fix? {
@@ -222,6 +229,7 @@ struct MemorySize {
     let written = Set(container.environment.compactMap { $0["name"]?.text })
     let usual = [
       "JAVA_OPTS", "JAVA_TOOL_OPTIONS", "NODE_OPTIONS", "ES_JAVA_OPTS", "KAFKA_HEAP_OPTS",
+      "JAVA_OPTS_APPEND",
     ]
     let variables = environment.all.filter {
       (written.contains($0.name) || !$0.isShared && usual.contains($0.name)

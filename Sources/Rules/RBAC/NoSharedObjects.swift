@@ -15,7 +15,7 @@ extension RBAC {
       """,
     fix: """
       Bind the role to the groups or service accounts that need it. If the software needs the binding \
-      as it is, keep it, and list who can read and change the object.
+      as it is, keep it, and check who can read or change the object.
       """,
     needs: [.roles],
     examples: """

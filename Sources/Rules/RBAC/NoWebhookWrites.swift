@@ -105,18 +105,19 @@ extension RBAC {
       """, exempting: isOfAutoscaler,
     exemptingRoles: { $0.object.name.hasSuffix("cert-manager-cainjector") || isOfInstaller($0) },
     mitigating: {
-      registersItself($1) ?? updatesItself($0, $1, $2) ?? endsWithHook($0)
+      registersItself($1) ?? updatesItself($0, $1, $2) ?? endsWithHook($0, $2)
         ?? needOfInstallingOperator($0, $1, $2)
     })
 
   /// Charts give such a role to the Job that writes the CA into their webhooks.
-  private static func endsWithHook(_ role: Role) -> String? {
+  private static func endsWithHook(_ role: Role, _ cluster: Cluster) -> String? {
     let annotations = role.object.annotations
-    // Nothing deletes the role where kustomize has built it.
-    return !role.object.isFromCluster && role.object.file.origins == nil
+    // In what kustomize has built, only Argo CD runs hooks (argo-cd.readthedocs.io, "Helm Hooks").
+    let isBuilt = role.object.file.origins != nil
+    return !role.object.isFromCluster && (!isBuilt || cluster.hasOnlyArgo)
       && annotations["helm.sh/hook"] != nil
       && annotations["helm.sh/hook-delete-policy"]?.holds("hook-succeeded") == true
-      ? "Helm deletes the role after its hook" : nil
+      ? "\(isBuilt ? "Argo CD" : "Helm") deletes the role after its hook" : nil
   }
 
   /// These programs create their webhook configurations when they run, or fill in their rules.

@@ -37,6 +37,15 @@ extension Storage {
         volumeMounts: [{name: data, mountPath: ↓/var/lib/mariadb}]
       """,
     further: """
+      # fails: another build of PostgreSQL
+      -- Deployment --
+      spec.template.spec:
+        containers:
+        - name: db
+          image: registry.example/shop-postgres:16
+          ports: [{containerPort: 5432}]
+          volumeMounts: [{name: logs, mountPath: ↓/var/log/postgresql}]
+        volumes: [{name: logs, persistentVolumeClaim: {claimName: logs}}]
       # fails: a typo in the directory of Red Hat's image
       -- StatefulSet --
       spec.template.spec.volumes: [{name: a, persistentVolumeClaim: {claimName: a}}]
@@ -215,7 +224,8 @@ extension Storage {
     guard workload.isReplicated,
       container.name == (workload.databaseContainer ?? workload.mainContainer)?.name,
       let image = container.image,
-      image.isDatabase || image.baseName.hasPrefix("postgres-") && !workload.isExporter,
+      image.isDatabase || image.baseName.hasPrefix("postgres-") && !workload.isExporter
+        || image.baseName.hasSuffix("-postgres") && container.servesDatabase,
       container.node["command"].given == nil
     else { return nil }
     let lasting = workload.lastingVolumes.map(\.text)
@@ -227,6 +237,13 @@ extension Storage {
       return .fails(
         "mounts its volume read-only", at: first["readOnly"]?.location,
         fix: "Remove readOnly from the volumeMount.")
+    }
+    if declaredVolume(of: image) == nil, !cluster.isForDevelopment(workload.object),
+      mounts.allSatisfy({ $0["mountPath"]?.text?.isInside("/var/log") == true })
+    {
+      return .fails(
+        "has a volume only for its logs, and none for its data", at: first["mountPath"]?.location,
+        fix: fixWithoutMount)
     }
     let variables = cluster.variables(of: container, in: workload)
     let isOfBitnami = missesVolumeOfBitnami(container, mounts, variables)
@@ -273,7 +290,8 @@ extension Storage {
 
   private static let fixWithoutMount: Fix = """
     Dump the database first, because it will restart without its data. Then add a volumeMount for its \
-    data directory, with a subPath such as data, and restore the dump.
+    data directory, with a subPath such as data, and restore the dump. A Deployment also needs \
+    strategy: {type: Recreate, rollingUpdate: null}.
     """
 
   private static let fixWithDataVariable: Fix = """

@@ -11,7 +11,8 @@ extension Storage {
     severity: .high, urgency: .irreversible,
     why: """
       A ReadWriteOnce volume attaches to one node, so a second pod on another node waits for it \
-      forever. This affects additional replicas and the new pod of a rolling update.
+      forever. This affects additional replicas and the new pod of a rolling update. On the same \
+      node, both pods write to the same files.
       """,
     fix: """
       Use a StatefulSet with volumeClaimTemplates if each replica needs its own data, as in a \
@@ -216,11 +217,12 @@ extension Storage {
       """,
     judging: \.claimingWorkloads
   ) { workload, cluster in
+    let shared = sharedFiles(workload, cluster)
     guard let strategy = cluster.strategy(of: workload) else {
-      return rivalry(workload, cluster) ?? .passes
+      return rivalry(workload, cluster) ?? shared ?? .passes
     }
     let isPinned = workload.template.onlyNode != nil || requires("podAffinity", workload)
-    if isPinned, !overlapsOnData(workload, cluster) { return .passes }
+    if isPinned, !overlapsOnData(workload, cluster) { return shared ?? .passes }
     var faults = Faults()
     for disk in workload.template.volumes where !isPinned && disk.isDisk {
       if let failure = contestedDisk(disk, workload, cluster) { faults.add(failure, as: "disk") }
@@ -288,7 +290,7 @@ extension Storage {
             .mitigated(by: roleAsTool(workload, cluster)?.reason), as: "claim \(name)", cause: name)
       }
     }
-    if let found = rivalry(workload, cluster, after: faults) { return found }
+    if let found = rivalry(workload, cluster, after: faults) ?? shared { return found }
     return unknown ? .notAssessed(missing: .objects("PersistentVolumeClaim")) : .passes
   }
 }
@@ -296,7 +298,10 @@ extension Storage {
 extension Cluster {
   fileprivate var claimingWorkloads: [Workload] {
     workloads.filter { workload in
-      if strategy(of: workload) == nil, Storage.rivalry(workload, self) == nil { return false }
+      let isJudged =
+        strategy(of: workload) != nil
+        || (Storage.sharedFiles(workload, self) ?? Storage.rivalry(workload, self)) != nil
+      if !isJudged { return false }
       return controller(of: workload).spec["replicas"]?.int != 0
         && workload.template.volumes.contains {
           $0["persistentVolumeClaim"].given != nil || $0.isDisk

@@ -14,8 +14,8 @@ extension Storage {
       has another hostname, so it starts without the queues, messages and users on its volume.
       """,
     fix: """
-      Export the definitions and let the queues drain, because this change starts an empty node once \
-      more. Then set hostname: rabbitmq in the pod template, use the Recreate strategy, and import the definitions.
+      Export the definitions and let the queues drain, because RabbitMQ starts empty after this \
+      change. Then set hostname: rabbitmq in the pod template, use the Recreate strategy, and import the definitions.
       """,
     needs: [.manifests],
     examples: """

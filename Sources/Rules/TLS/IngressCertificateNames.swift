@@ -34,7 +34,7 @@ extension TLS {
       spec.tls:
       - hosts: [↓shop.example.com]
         secretName: shop-tls
-      # fails, mitigated: clients see the certificate of Cloudflare
+      # fails, mitigated: clients see Cloudflare's certificate
       -- Ingress shop --
       spec.tls: [{hosts: [↓shop.example.com], secretName: shop-tls}]
       -- ConfigMap tunnel --

@@ -144,7 +144,7 @@ extension Versions {
       fix: Fix(
         "Upgrade \(addOn.name) to a supported release (newer than \(ended ?? version.release.description)). If that needs a newer Kubernetes, alternate between add-on and cluster upgrades. Read the upgrade notes of each minor version "
           + "in between, because many add-ons cannot skip versions. Update the chart or the whole manifest, not only the images."
-      ).adding(isChart ? "In a chart, that version is the appVersion." : nil)
+      ).adding(isChart ? "For a chart, compare its appVersion." : nil)
         .adding(caution(about: addOn.name, version)))
   }
 

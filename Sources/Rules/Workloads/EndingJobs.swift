@@ -15,8 +15,8 @@ extension Workloads {
       """,
     fix: """
       Move the container that keeps running to initContainers, with restartPolicy: Always \
-      (Kubernetes 1.29 and later). If the job connects to it, give it a startupProbe, which \
-      cannot reach localhost: for cloud-sql-proxy, add --health-check and --http-address=0.0.0.0, \
+      (Kubernetes 1.29 and later). If the job connects to it, give it a startupProbe. Probes \
+      cannot use localhost: for cloud-sql-proxy, add --health-check and --http-address=0.0.0.0, \
       and probe /startup on port 9090. \
       An existing Job's containers cannot be changed, so delete the stuck Jobs. A recreated Job \
       repeats its work.

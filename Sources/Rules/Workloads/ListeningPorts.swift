@@ -42,6 +42,13 @@ extension Workloads {
         readinessProbe: {httpGet: {port: http}}
       """,
     further: """
+      # fails: ASP.NET Core reads it
+      -- Deployment --
+      spec.template.spec.containers:
+      - name: web
+        env: [{name: ASPNETCORE_URLS, value: ↓"http://+:5000"}]
+        ports: [{containerPort: 8080}]
+        readinessProbe: {tcpSocket: {port: 8080}}
       # not applicable: the probed port is only for health checks
       -- Deployment --
       spec.template.spec.containers:
@@ -76,7 +83,9 @@ extension Workloads {
         && Endpoint(String($0.value))?.isWildcard != true
     }
     if isTarget || isOfClient || [80, 443].contains(declared)
-      || texts.contains(where: { $0.text?.contains("\(declared)") == true })
+      // The default ports for its management interface and for HTTPS.
+      || settings[0].name == "QUARKUS_HTTP_PORT" && [9000, 8443].contains(declared)
+      || texts.contains(where: { mentions(declared, in: ($0.text ?? "")[...]) })
     {
       return .notApplicable
     }
@@ -84,10 +93,12 @@ extension Workloads {
       "is set to listen on port \(port), but is probed on port \(declared)",
       at: settings[0].node.location
     ).mitigated(
-      by: settings[0].name.hasSuffix("PORT") ? "the application may not read this variable" : nil)
+      by: ["PORT", "SERVER_PORT"].contains(settings[0].name)
+        ? "the application may not read this variable" : nil)
   }
 
   private static let portSettings: Set<Substring> = [
     "PORT", "SERVER_PORT", "port", "secure-port", "server.port", "web.listen-address",
+    "ASPNETCORE_HTTP_PORTS", "ASPNETCORE_URLS", "QUARKUS_HTTP_PORT",
   ]
 }

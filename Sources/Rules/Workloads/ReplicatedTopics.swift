@@ -175,7 +175,7 @@ extension Workloads {
       fix: """
         Keep min.insync.replicas and transaction.state.log.min.isr below the replication factors: \
         2 of 3, or 1 of 2. With 1, one disk failure can lose an acknowledged write, so prefer \
-        three replicas.
+        three replicas. To add replicas to existing topics, run kafka-reassign-partitions.sh first.
         """)
   }
 }
