@@ -233,7 +233,7 @@ extension Images {
   private static let fixForAlways: Fix = """
     Pin the image to the version that is currently running (imageID in the pod's status). If you release by \
     moving the tag, have your pipeline set a new tag instead. Then remove imagePullPolicy: Always. \
-    If a script replaces this image, keep it and audit the script's output.
+    If a script looks for this tag to replace it, change nothing and audit the script's output instead.
     """
 
   /// actions/actions-runner-controller, issue 4242.

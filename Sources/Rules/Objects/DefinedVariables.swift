@@ -141,9 +141,9 @@ extension Objects {
       !arguments.contains(where: { $0.text?.hasSuffix("sh") == true || $0.text == "-c" })
     else { return nil }
     for argument in arguments {
-      let text = argument.text ?? ""
-      let parts = (text.hasPrefix("$") ? "--=" + text : text).pieces(around: "=$")
-      guard parts.count == 2, parts[0].hasPrefix("--"), !parts[0].holds(" "),
+      let parts = (argument.text ?? "").pieces("$", keepingEmpty: true)
+      guard parts.count == 2, !parts[0].holds(" "),
+        parts[0].isEmpty || parts[0].hasPrefix("--") && parts[0].hasSuffix("="),
         container.environment.contains(where: { $0["name"]?.text?[...] == parts[1] })
       else { continue }
       return Verdict.fails(

@@ -136,7 +136,7 @@ extension Quotas {
         [Related("the memory limit", at: $0.location)]
       } ?? [], fix: fixForSize(least)
     ).mitigated(
-      by: limit < size || !least.text.holds("old")
+      by: limit < size || !least.isForNode
         ? nil : "Node.js takes only the heap that it needs")
   }
 
@@ -145,7 +145,7 @@ extension Quotas {
     if size.text.holds("Xmx") {
       return fixForHeaps.adding("Java does not start if -Xms is above -Xmx.")
     }
-    if size.text.holds("old") { return fixForNode }
+    if size.isForNode { return fixForNode }
     return size.text.holds("maxmemory") ? fixForRedis : nil
   }
 
@@ -204,6 +204,8 @@ struct MemorySize {
   let location: Location
   /// Whether Java gets it from nobody else.
   var isForJava = false
+  /// Whether it is `--max-old-space-size`.
+  var isForNode: Bool { text.holds("old") }
 
   /// The size in a configuration file of Redis, of which the last line counts.
   static func ofRedis(in file: Node) -> [MemorySize] {

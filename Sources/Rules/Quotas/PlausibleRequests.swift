@@ -14,7 +14,7 @@ extension Quotas {
       nothing and can put too many pods on a node, where the kernel kills some of them. A CPU \
       request of 250 is 250 cores, so the pod stays Pending.
       """,
-    fix: "Write the request as 512Mi or 1Gi.",
+    fix: "Write memory as 512Mi or 1Gi, and CPU as 250m.",
     needs: [.manifests],
     examples: """
       # passes
