@@ -62,8 +62,99 @@ extension CommandTests {
     metadata: {name: a}
     data: {URL: "postgres://user:password@db.⟨example¦acme⟩.com/shop"}
     """,
+    """
+    maintains its node
+    -- a.yaml
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: prune}
+    spec:
+      selector: {matchLabels: {app: prune}}
+      template:
+        metadata: {labels: {app: prune}}
+        spec: {containers: [{name: a, image: "busybox:1.37", securityContext: {privileged: true}, args: [sh, -c, "chroot /host crictl ⟨exec¦rmi⟩ --prune"]}]}
+    """,
+    """
+    exceeds its memory limit
+    -- a.yaml
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: web}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: web}}
+      template:
+        metadata: {labels: {app: web}}
+        spec: {containers: [{name: a, image: "acme/web:1.4", envFrom: [{configMapRef: {name: web}}], resources: {limits: {memory: 1Gi}}}]}
+    ---
+    {apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {⟨OTHER_OPTS¦JAVA_OPTS_APPEND⟩: -Xmx2g}}
+    """,
+    """
+    auxiliary service
+    -- a.yaml
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: web}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: web}}
+      template:
+        metadata: {labels: {app: web}}
+        spec: {containers: [{name: a, image: "acme/web:1.4"}]}
+    ---
+    {apiVersion: v1, kind: Service, metadata: {name: web, labels: {app: web}}, spec: {selector: {app: web}, ports: [{name: http, port: 80}]}}
+    ---
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: speed}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: speed}}
+      template:
+        metadata: {labels: {app: speed}}
+        spec: {containers: [{name: a, image: "acme/⟨shop¦iperf3⟩:1.0"}]}
+    ---
+    {apiVersion: v1, kind: Service, metadata: {name: speed, labels: {app: speed}}, spec: {selector: {app: speed}, ports: [{name: http, port: 80}], type: NodePort}}
+    """,
+    """
+    logs stay in the pod
+    -- a.yaml
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: web}
+    spec:
+      # ⟨Some¦One⟩ pod. Its logs stay in the pod.
+      replicas: 1
+      selector: {matchLabels: {app: web}}
+      template:
+        metadata: {labels: {app: web}}
+        spec: {containers: [{name: a, image: "acme/web:1.4"}]}
+    ---
+    {apiVersion: v1, kind: Service, metadata: {name: web, labels: {app: web}}, spec: {selector: {app: web}, ports: [{name: http, port: 80}]}}
+    """,
+    """
+    runs only one ingress controller pod
+    -- web.yaml
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: web}
+    spec:
+      replicas: 1
+      selector: {matchLabels: {app: web}}
+      template:
+        metadata: {labels: {app: web}}
+        spec: {containers: [{name: a, image: "acme/web:1.4"}]}
+    -- traefik/values.yaml
+    ports: {}
+    -- traefik/README.md
+    # Traefik in ⟨minikube¦Berlin⟩
+    ```
+    helm repo add traefik https://traefik.github.io/charts
+    helm install traefik traefik/traefik -f values.yaml
+    ```
+    """,
   ])
-  func theSurroundingsLowerAFinding(_ text: String) throws {
+  func theSurroundingsChangeAFinding(_ text: String) throws {
     try expectPhraseInSecondVariant(text, "--all")
   }
 }
